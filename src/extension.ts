@@ -114,7 +114,7 @@ export async function activate(context: vscode.ExtensionContext): Promise<void> 
 function createServices(context: vscode.ExtensionContext, files: WindowFiles, log: vscode.LogOutputChannel) {
   const remotes = new RemoteClusters(context, vscode.env.remoteName);
   const keys = new KeyStore(context.secrets, join(context.globalStorageUri.fsPath, 'certificates'));
-  const local = createLocalCluster(context, files, keys, log);
+  const local = createLocalCluster(context, files, keys, remotes, log);
   const clusters = new WindowClusters(local, remotes, context.workspaceState, log);
   const conventions = new Conventions(context.workspaceState);
   const names = new WorkspaceNames(createLintThread(context), conventions, log, context.workspaceState);
@@ -278,6 +278,7 @@ function createLocalCluster(
   context: vscode.ExtensionContext,
   files: WindowFiles,
   keys: KeyStore,
+  remotes: RemoteClusters,
   log: vscode.LogOutputChannel,
 ) {
   return new LocalCluster({
@@ -285,6 +286,7 @@ function createLocalCluster(
     storagePaths: resolveDataPaths(files.directory),
     workspaceState: context.workspaceState,
     log,
+    listSavedClusters: () => remotes.list,
     readSecurity: () => readSecurity(keys),
   });
 }

@@ -19,6 +19,8 @@ export interface ClusterProfile {
   readonly security?: ClusterSecurity;
   /** True if other people may use the cluster. The views then name it wherever they write to it. */
   readonly isRemote?: boolean;
+  /** Returns the other clusters that the user can select in the same window. */
+  readonly listOtherClusters?: () => readonly Pick<ClusterProfile, 'id' | 'name'>[];
   /** If true, all writes and changes are rejected. */
   readonly readOnly?: boolean;
   /** The error message for a rejected change. It explains how to allow changes. */

@@ -92,7 +92,7 @@ describe('lifecycle of the embedded cluster', function () {
 
   it('keeps the data at Enter in the dialog of Delete In-Memory Data', async () => {
     await runSubmenuItem(page, 'Embedded cluster', 'Reset and Snapshots', 'Delete In-Memory Data and Stop');
-    await pressEnter('Delete the data of the Kafka cluster?', 'delete-running');
+    await pressEnter('Delete the data of the embedded cluster?', 'delete-running');
     await assertContinues();
   });
 
@@ -131,7 +131,7 @@ describe('lifecycle of the embedded cluster', function () {
     await stopCluster(page);
     await row(`On disk · 1 topic · ${application.messageCount} messages`).waitFor();
     await selectRow('Delete Stored Data');
-    await pressEnter('Delete all stored cluster data?', 'delete-stored');
+    await pressEnter('Delete all stored data of the embedded cluster?', 'delete-stored');
     await selectRow('Start Cluster');
     await assertContinues();
   });

@@ -147,6 +147,59 @@ describe('commands with two clusters', () => {
     await assertBothHaveOrders();
   });
 
+  it('keeps the selected cluster and its schedule during Show Client Configuration', async () => {
+    const { page } = editor;
+    await switchTo('staging');
+    editor.writeFile('fines.kafka', 'PRODUCER fine\ntopic: fines\nevery: 200ms\nlate\n');
+    await openFile(page, 'fines.kafka');
+    await page.locator('.codelens-decoration').getByText('Publish to staging every').click();
+    await page.locator('.statusbar-item', { hasText: '1 running activity' }).waitFor();
+    await runCommand(page, 'Eddy: Show Client Configuration');
+    await pickItem(page, `Client Configuration on ${embedded}`, 'Java');
+    await page.locator('.view-line', { hasText: `127.0.0.1:${editor.port}` }).waitFor();
+    const countFines = async () => Number((await stagingAdmin.fetchTopicOffsets('fines'))[0]?.high);
+    const count = await countFines();
+    await waitForEqual(async () => (await countFines()) > count + 1, true);
+    await waitForSelection('staging');
+    await switchTo(embedded);
+    await page.locator('.statusbar-item', { hasText: 'running activity' }).waitFor({ state: 'hidden' });
+  });
+
+  it('names the embedded cluster in a confirmation and a result', async () => {
+    const { page } = editor;
+    await switchTo(embedded);
+    await editor.withAdmin((admin) =>
+      admin.createTopics({ topics: [{ topic: 'drafts', numPartitions: 1 }] }),
+    );
+    await runCommand(page, 'Eddy: Delete Topic');
+    await pickItem(page, 'Select a topic', 'drafts');
+    assert.match(await closeDialog(page, 'Delete'), /Embedded cluster: Delete topic drafts\?/);
+    await page.locator('.statusbar-item', { hasText: /Embedded cluster: .*drafts/ }).waitFor();
+  });
+
+  it('names the embedded cluster after its restart while another one is selected', async () => {
+    await switchTo('staging');
+    await runCommand(editor.page, 'Eddy: Restart Cluster');
+    await editor.page.locator('.statusbar-item', { hasText: `Restarted: ${embedded}` }).waitFor();
+    await waitForSelection('staging');
+  });
+
+  it('rejects the name of another cluster, and shows a name with a link and an icon as text', async () => {
+    const { page } = editor;
+    await runCommand(page, 'Eddy: Import Cluster from File');
+    await pickItem(page, 'Import Cluster', 'client.properties');
+    await fillInputBox(page, 'Display name of the cluster', 'Staging');
+    await fillInputBox(page, 'A cluster with this name already exists', '[qa](command:eddy.refresh) $(bug)');
+    await pickItem(page, 'Access mode', 'Read-only');
+    const item = page.locator('.statusbar-item', { hasText: /qa.*eddy\.refresh.*\(bug\)/ }).first();
+    await item.waitFor();
+    assert.equal(await page.locator('.statusbar .codicon-bug').count(), 0);
+    await runCommand(page, 'Eddy: Create Topic');
+    const notification = findNotification('is read-only');
+    assert.match(await notification.innerText(), /\(command:eddy\.refresh\)/);
+    assert.equal(await notification.locator('.notification-list-item-message a').count(), 0);
+  });
+
   it('saves a snapshot after a restart during the prompt for its name', async () => {
     const { page } = editor;
     await switchTo(embedded);

@@ -91,9 +91,6 @@ describe('a command without connection options', () => {
     const published = await inherit('publish counts count.txt --value-schema shop/count.avsc');
     assert.match(published.stderr, /schema ID 1.*--no-schema-id/);
     assert.deepEqual(await readBytes('counts'), { base64: 'AAAAAAGAAQ==' });
-    assert.match((await inherit('read counts --format json')).stderr, /--raw/);
-    assert.match((await inherit('read orders --format csv')).stderr, /--raw/);
-    assert.doesNotMatch((await inherit(`read counts --schema-registry ${registryUrl}`)).stderr, /--raw/);
   });
 
   it('omits the schemas of a file if only the brokers are selected', async () => {
@@ -132,7 +129,7 @@ describe('a command without connection options', () => {
     }
   });
 
-  it("deletes nothing after a fallback to another project's cluster", async () => {
+  it("does not use the cluster on port 9092 while the file's port is closed", async () => {
     // The hook redirects port 9092 to the test's cluster, and makes the project's port appear closed.
     write(
       'redirect.cjs',
@@ -152,14 +149,16 @@ describe('a command without connection options', () => {
       [1, 'topic alter orders --set retention.ms=1'],
       [1, 'group reset billing --topic orders --to latest'],
       [1, 'group delete billing'],
+      [2, 'topic delete orders'],
       [2, 'apply'],
     ] as const) {
       write('.eddy/cluster.json', { brokers, port: 9091 });
       const { code, stderr } = await eddy(`${line} --yes`, redirect);
-      assert.match(stderr, /nothing was changed.*belongs to .*shop.*--bootstrap-servers/, line);
-      assert.equal(code, 2);
+      assert.match(stderr, /127\.0\.0\.1:9091, the port in \.eddy\/cluster\.json.*--bootstrap-servers/, line);
+      assert.equal(code, 3);
     }
-    assert.match((await eddy('topics', redirect)).stdout, /^orders\t/m);
+    assert.equal((await eddy('topics', redirect)).stdout, '');
+    assert.match((await eddy('topics --bootstrap-servers 127.0.0.1:9092', redirect)).stdout, /^orders\t/m);
   });
 
   it("warns if another project's cluster has the project's own port", async () => {

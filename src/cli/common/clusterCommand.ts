@@ -13,6 +13,7 @@ import type { PackedMessages } from '../../client/produce/send/packedMessages.ts
 import { RegistryClient } from '../../client/schemas/registryClient.ts';
 import { type RegistryAdmin, RegistryError } from '../../client/schemas/registryService.ts';
 import type { RecordToSend } from '../../formats/messages/message.ts';
+import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import { serversVariable } from '../../services/project/clusterVariables.ts';
 import { formatFinding } from '../../services/savedClusters/formatFinding.ts';
 import { checkClusterOwner } from './checkClusterOwner.ts';
@@ -120,6 +121,11 @@ export async function withCluster(
       error instanceof RegistryError ? [error.message] : await explainError(toKafkaError(error), profile);
     if (!isChange && resolved.source === serversVariable) printError(note);
     for (const message of messages) printError(message);
+    const { source, closedServer } = resolved;
+    if (source === clusterFilePath && closedServer === profile.bootstrapServers[0])
+      printError(
+        `nothing listens on ${closedServer}, the port in ${source}. Start this project's cluster, or select another one with --bootstrap-servers`,
+      );
     return 3;
   } finally {
     await service.close();

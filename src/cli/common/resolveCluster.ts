@@ -37,7 +37,7 @@ export interface ClusterSelection extends ReadOnlyArguments {
   readonly 'schema-registry'?: string | undefined;
   readonly 'apicurio-id'?: string | undefined;
   readonly config?: string | undefined;
-  /** A cluster file that the command has read. The ports that it sets are used even if they are closed. */
+  /** A cluster file that the command has read. Its registry port is used even if it is closed. */
   readonly project?: ClusterFile | undefined;
 }
 
@@ -59,7 +59,7 @@ export interface ResolvedCluster {
     | 'the editor window'
     | typeof clusterFilePath
     | 'default';
-  /** The address of the first broker, if it is closed and another one is used instead. */
+  /** The address of the first broker, if it is closed. The profile has another broker if one runs. */
   readonly closedServer?: string | undefined;
 }
 
@@ -159,23 +159,11 @@ async function findInFile(
   isRequired: boolean,
   context: ResolverContext,
 ): Promise<ResolvedCluster> {
-  let server: string;
-  let closedServer: string | undefined;
-  if (file.port !== undefined) {
-    const first = `${host}:${file.port}`;
-    const listening = await findListeningBroker(file.port, file.brokers ?? defaultBrokerCount, context);
-    if (listening === undefined && !isRequired && first !== defaultServer) {
-      context.warn(
-        `nothing listens on ${first}, the port in ${clusterFilePath}. Using ${defaultServer} instead`,
-      );
-      return { source: 'default', profile: toProfile([defaultServer]), closedServer: first };
-    }
-    server = listening ?? first;
-    if (server !== first) closedServer = first;
-  } else {
-    server = await findDefaultBroker(file.brokers ?? defaultBrokerCount, context);
-    if (server !== defaultServer) closedServer = defaultServer;
-  }
+  const firstPort = file.port ?? defaultPort;
+  const first = `${host}:${firstPort}`;
+  const listening = await findListeningBroker(firstPort, file.brokers ?? defaultBrokerCount, context);
+  const server = listening ?? first;
+  const closedServer = listening === first ? undefined : first;
   const source = file.port === undefined ? 'default' : clusterFilePath;
   const profile = toProfile([server]);
   const port = getRegistryPort(file);
@@ -187,24 +175,20 @@ async function findInFile(
   return { source, closedServer, profile: { ...profile, schemaRegistry: { url: `http://${host}:${port}` } } };
 }
 
-/** Another Kafka can use the ports after the default one, so the broker must have the ID of its port. */
-async function findDefaultBroker(count: number, context: ResolverContext): Promise<string> {
-  for (let index = 0; index < count; index++) {
-    const address = `${host}:${defaultPort + index}`;
-    if (await context.isPortClosed(address)) continue;
-    if (index === 0 || (await context.isEddyBroker(address, index + 1))) return address;
-  }
-  return defaultServer;
-}
-
-/** Tries each broker, because a fault may have stopped the first one. */
+/**
+ * Tries each broker, because a fault may have stopped the first one. Another Kafka can use the following
+ * ports, so such a broker must have the ID of its port.
+ */
 async function findListeningBroker(
   firstPort: number,
   count: number,
   context: ResolverContext,
 ): Promise<string | undefined> {
-  for (let port = firstPort; port < firstPort + count; port++)
-    if (!(await context.isPortClosed(`${host}:${port}`))) return `${host}:${port}`;
+  for (let index = 0; index < count; index++) {
+    const address = `${host}:${firstPort + index}`;
+    if (await context.isPortClosed(address)) continue;
+    if (index === 0 || (await context.isEddyBroker(address, index + 1))) return address;
+  }
   return undefined;
 }
 

@@ -3,18 +3,11 @@ import { UsageError } from '../../base/errors.ts';
 import type { EddyControl } from '../../client/eddyControl.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import type { StatusResponse } from '../../cluster/server/control.ts';
-import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import { serversVariable } from '../../services/project/clusterVariables.ts';
 import { isAddressInherited } from '../../services/project/editorCluster.ts';
-import { defaultPort } from '../../services/project/mergeServerOptions.ts';
 import { type ClusterArguments, withCluster } from '../common/clusterCommand.ts';
 import { printError } from '../common/output.ts';
-import {
-  getProcessContext,
-  type ResolvedCluster,
-  readNearestPorts,
-  resolveCluster,
-} from '../common/resolveCluster.ts';
+import { getProcessContext, type ResolvedCluster, resolveCluster } from '../common/resolveCluster.ts';
 
 export interface ControlledCluster {
   readonly control: EddyControl;
@@ -31,20 +24,14 @@ export async function withControl(
   work: (cluster: ControlledCluster) => Promise<number>,
 ): Promise<number> {
   const { source } = await resolveCluster(values, { ...getProcessContext(), warn: () => {} });
-  const project = source === 'default' || source === clusterFilePath ? await readProjectPorts() : undefined;
   const addressOrigin = await findAddressOrigin(source);
-  return await withCluster({ ...values, project }, async (service) => {
+  return await withCluster(values, async (service) => {
     const { profile } = service;
     const address = profile.bootstrapServers.join(',');
     const control = await service.eddy();
     if (control === undefined)
       throw new UsageError(`${address} is not an Eddy cluster. This command works only with Eddy`);
     const status = await control.request({ type: 'status' }, 'status');
-    const port = project?.port;
-    if (port !== undefined && !address.endsWith(`:${port}`) && status.nodes[0]?.port !== port)
-      throw new UsageError(
-        `nothing listens on port ${port}, and ${address} belongs to another cluster. To select that one, add --bootstrap-servers`,
-      );
     if (isChange) printError(`using the cluster at ${address}`);
     return await work({ control, profile, status, addressOrigin });
   });
@@ -56,13 +43,4 @@ async function findAddressOrigin(
   if (source === '--bootstrap-servers' || source === '--config') return 'user';
   if (source !== serversVariable) return 'project';
   return (await isAddressInherited(process.env)) ? 'terminal' : 'user';
-}
-
-/**
- * Reads the nearest cluster file. The port is always set, so that the other brokers are tried if a fault has
- * stopped the first one, and so that no fallback applies.
- */
-async function readProjectPorts() {
-  const content = await readNearestPorts(getProcessContext());
-  return { ...content, port: content.port ?? defaultPort };
 }

@@ -17,7 +17,6 @@ ${connectionOptions}
                             EDDY_SCHEMA_REGISTRY_URL or the cluster file
 ${apicurioIdHelp}
 
-If the file sets a port, 127.0.0.1:9092 is not tried.
 Exit codes: 0 success, 1 not confirmed, 2 invalid arguments or an invalid file, 3 a cluster request failed.`,
   examples: ['--seed', '--config client.properties --yes'],
 };

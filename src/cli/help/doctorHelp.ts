@@ -15,7 +15,6 @@ They do not change the exit code. The command joins no group and changes nothing
   --format text|json        json prints one object per line for each finding
 ${brokerOnlyOptions}
 
-If the file sets a port, 127.0.0.1:9092 is not tried.
 Exit codes: 0 no findings, 1 findings, 2 invalid arguments or an invalid file, 3 the connection failed.`,
   examples: ['--format json', '--config client.properties --duration 1m'],
 };

@@ -4,9 +4,10 @@ import { resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
-import { createTopicDecoder } from '../../client/formats/createTopicDecoder.ts';
+import { createTopicDecoder, fullDetection } from '../../client/formats/createTopicDecoder.ts';
 import { decodeByTopic } from '../../client/formats/decodeByTopic.ts';
 import type { RecordDecoder } from '../../client/formats/recordDecoder.ts';
+import { withoutGuesses } from '../../client/formats/withoutGuesses.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import {
@@ -15,17 +16,22 @@ import {
   type RecordField,
   type SchemaChoice,
   type TopicChoices,
+  withChosenMessage,
 } from '../../client/schemas/topicChoices.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { parseSchemaOrigin } from '../../formats/schema/origin.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
 import { getTerminal, printError } from '../common/output.ts';
-import { isRegistryImplicit } from '../common/resolveCluster.ts';
 import { anyHeader, parseFormatOption } from './formatOptions.ts';
 import type { ReadArguments } from './readArguments.ts';
 
 interface Decoding extends Pick<RecordDecoder, 'forgetSchemas'> {
+  /** False if only the filter needs the decoded data. */
+  readonly isPrinted: boolean;
+  /** Decodes for the filter. */
   decode(records: readonly StoredRecord[]): Promise<readonly StoredRecord[]>;
+  /** Removes the decoded data that only the filter uses. */
+  toOutput(record: StoredRecord): StoredRecord;
   getDecoder(topic: string): RecordDecoder | undefined;
 }
 
@@ -34,10 +40,12 @@ interface Decoding extends Pick<RecordDecoder, 'forgetSchemas'> {
  * that has it.
  */
 const maxReasons = 5;
+/** In other outputs, not even the format `auto` applies these formats. */
+const shownOnlyOnTerminal: readonly string[] = ['connect-json', ...fullDetection.compressions];
 
 /**
- * Returns undefined if messages are not decoded: with `--raw`, or for JSON and CSV output without a schema,
- * format or registry.
+ * Returns undefined if messages are not decoded: with `--raw`, or for JSON and CSV output without a filter,
+ * schema, format or registry.
  * @throws {UsageError}
  */
 export async function createDecoding(
@@ -54,12 +62,15 @@ export async function createDecoding(
     if (!decodings.has(topic)) decodings.set(topic, createTopicDecoding(query, topic, teamChoices, registry));
     return decodings.get(topic);
   };
-  const [first] = topics.flatMap((topic) => getDecoding(topic) ?? []);
+  const initial = topics.flatMap((topic) => getDecoding(topic) ?? []);
+  const [first] = initial;
   const mayDecodeLater = query.follow && query.isMultiTopic && teamChoices.choices.length > 0;
-  if (!query.isMultiTopic || (first === undefined && !mayDecodeLater)) return first;
+  if (!query.isMultiTopic || (first === undefined && !mayDecodeLater && !hasFilter(query))) return first;
   return {
+    isPrinted: mayDecodeLater || initial.some(({ isPrinted }) => isPrinted),
     decode: (records) =>
       decodeByTopic(records, (topic, topicRecords) => getDecoding(topic)?.decode(topicRecords)),
+    toOutput: (record) => getDecoding(record.topic)?.toOutput(record) ?? record,
     getDecoder: (topic) => getDecoding(topic)?.getDecoder(topic),
     forgetSchemas: () => {
       for (const decoding of decodings.values()) decoding?.forgetSchemas();
@@ -91,34 +102,30 @@ function createTopicDecoding(
     teamChoices.choices.some(({ side }) => findTopicChoice(teamChoices, topic, side));
   // Without a choice or registry, the decoder could only report that the registry is missing. Programs that
   // read JSON or CSV output do not need that hint, so the decoder is skipped to save time.
-  if (query.format !== 'text' && registry === undefined && !hasChoice) return undefined;
-  // Scripts rely on the output, so formats are detected by default only for a reader at a terminal.
-  const detects = query.format === 'text' && getTerminal() !== undefined;
+  const isPrinted = query.format === 'text' || registry !== undefined || hasChoice;
+  if (!isPrinted && !hasFilter(query)) return undefined;
+  // Programs read the other outputs, so only a terminal shows detected formats by default.
+  const showsGuesses = query.format === 'text' && getTerminal() !== undefined;
   const decoder = createTopicDecoder(topic, {
     registry,
     teamChoices,
     override,
-    detects,
-    detectsConnectJson: detects,
     l10n: englishLocalizer,
+    ...((showsGuesses || hasFilter(query)) && fullDetection),
   });
+  const isRequested = (field: RecordField, format = ''): boolean =>
+    override(field)?.format !== undefined && !shownOnlyOnTerminal.includes(format);
+  const toOutput = (record: StoredRecord): StoredRecord => {
+    if (showsGuesses || !hasFilter(query)) return record;
+    return withoutGuesses(record, isRequested);
+  };
   const report = (message: string): void => printError(query.isMultiTopic ? `${topic}: ${message}` : message);
   const reportedReasons = new Set<string>();
   const reportedFormats = new Set<string>();
-  // Scripts that were written for 0.2.0 expect no decoding unless an option selects the registry.
-  let needsRawHint = registry !== undefined && isRegistryImplicit(query.cluster) && !detects;
-  if (needsRawHint && query.format === 'csv' && !hasChoice) {
-    report("the cluster's schema registry adds the columns exactKey and exactValue. To omit them, add --raw");
-    needsRawHint = false;
-  }
   const decode: Decoding['decode'] = async (records) => {
     const decoded = await decoder.decode(records);
     for (const record of decoded) reportFailures(record, reportedReasons, report);
-    if (needsRawHint && decoded.some(hasRegisteredSchema)) {
-      report("messages are decoded with the cluster's schema registry. For their bytes, add --raw");
-      needsRawHint = false;
-    }
-    if (detects) reportDetectedFormats(decoded, reportedFormats, report);
+    if (showsGuesses) reportDetectedFormats(decoded, reportedFormats, report);
     const { schemaProblem } = decoder;
     if (schemaProblem !== undefined && !reportedReasons.has(schemaProblem)) {
       reportedReasons.add(schemaProblem);
@@ -126,11 +133,17 @@ function createTopicDecoding(
     }
     return decoded;
   };
-  return { decode, getDecoder: () => decoder, forgetSchemas: () => decoder.forgetSchemas() };
+  return {
+    isPrinted,
+    decode,
+    toOutput,
+    getDecoder: () => decoder,
+    forgetSchemas: () => decoder.forgetSchemas(),
+  };
 }
 
-function hasRegisteredSchema({ decoded }: StoredRecord): boolean {
-  return (decoded?.key?.schema?.id ?? decoded?.value?.schema?.id) !== undefined;
+function hasFilter({ tests, key }: ReadArguments): boolean {
+  return tests.length > 0 || key !== undefined;
 }
 
 /** Options override `.eddy/schemas.json`. */
@@ -155,9 +168,8 @@ function chooseDecoding(
       ? findTopicChoice(teamChoices, topic, side)
       : { ...requested, protoPaths: teamChoices.protoPaths };
   const message = query.schemas[side].message ?? schemaFormat?.message;
-  return (message ?? format) === undefined
-    ? choice
-    : { ...choice, ...(message && { message }), ...(format && { format }) };
+  const typed = message ? withChosenMessage(choice, message) : choice;
+  return format === undefined ? typed : { ...typed, format };
 }
 
 function reportDetectedFormats(

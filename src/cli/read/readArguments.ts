@@ -13,12 +13,10 @@ import type { RecordSide } from '../../formats/schema/wire.ts';
 import { type ClusterArguments, parseClusterArguments } from '../common/clusterCommand.ts';
 import { parseFormat } from '../common/formats.ts';
 import { schemaOptions } from '../common/schemaOptions.ts';
-import { describeRepeatedOptions } from './describeRepeatedOptions.ts';
 import { parseFormatOption, parseHeaderFormats } from './formatOptions.ts';
 
 export interface ReadArguments extends ReadScope, SelectionQuery {
   readonly cluster: ClusterArguments;
-  readonly warnings: readonly string[];
   readonly follow: boolean;
   /** If true, the messages of open and aborted transactions are read too. */
   readonly uncommitted: boolean;
@@ -43,7 +41,7 @@ const options = {
   from: { type: 'string', default: 'earliest' },
   to: { type: 'string', default: 'latest' },
   partition: { type: 'string', multiple: true },
-  key: { type: 'string' },
+  key: { type: 'string', multiple: true },
   where: { type: 'string', multiple: true },
   search: { type: 'string', multiple: true },
   max: { type: 'string' },
@@ -79,21 +77,25 @@ export function parseReadArguments(args: readonly string[], now: number): ReadAr
     if (format !== undefined) parseFormatOption(`--${side}-format`, format);
     return { format, schema: values[`${side}-schema`], message: values[`${side}-message`] };
   };
-  const partition = values.partition?.at(-1);
-  const where = values.where?.at(-1);
-  const search = values.search?.at(-1);
+  const [key, otherKey] = new Set(values.key);
+  if (otherKey !== undefined)
+    throw new UsageError(`--key takes one key. For several keys, use --where 'key in ["A", "B"]'`);
+  const where = joinConditions(values.where ?? []);
+  const searches = (values.search ?? []).filter((text) => text.trim() !== '');
   return {
     cluster: values,
-    warnings: describeRepeatedOptions(values),
     topics,
     isMultiTopic: topics.length > 1 || topics.some(isPattern),
     from: parseReadPosition(values.from, '--from', now),
     to,
-    partitions: partition === undefined ? undefined : parsePartitions(partition),
-    tests: [...compileTests(where, 'expression', '--where'), ...compileTests(search, 'text', '--search')],
-    key: values.key,
+    partitions: values.partition && parsePartitions(values.partition.join()),
+    tests: [
+      ...compileTests(where, 'expression', '--where'),
+      ...searches.flatMap((text) => compileTests(text, 'text', '--search')),
+    ],
+    key,
     where,
-    search,
+    search: searches[0],
     max: values.max === undefined ? Number.POSITIVE_INFINITY : parseCount('--max', values.max),
     follow: values.follow,
     uncommitted: values.uncommitted,
@@ -135,6 +137,16 @@ export function parsePartitions(text: string): ReadonlySet<number> {
 export function parseCount(option: string, text: string): number {
   if (/^[1-9]\d{0,14}$/.test(text)) return Number(text);
   throw new UsageError(`${option} ${text}: expected 1 or a higher whole number`);
+}
+
+/** @throws {UsageError} */
+function joinConditions(texts: readonly string[]): string | undefined {
+  const conditions = texts.filter((text) => text.trim() !== '');
+  if (conditions.length <= 1) return conditions[0];
+  // An error names the option that has it.
+  for (const text of conditions) compileTests(text, 'expression', '--where');
+  // A comment lasts until the end of its line.
+  return conditions.map((text) => (text.includes('//') ? `(${text}\n)` : `(${text})`)).join(' && ');
 }
 
 function compileTests(

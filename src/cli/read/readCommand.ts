@@ -39,7 +39,6 @@ const historiesPerWrite = 250;
 
 export async function readCommand(args: readonly string[]): Promise<number> {
   const query = parseReadArguments(args, Date.now());
-  for (const warning of query.warnings) printError(warning);
   limitYoungGeneration();
   return await withCluster(query.cluster, (service, registry) => read(service, registry, query));
 }
@@ -60,8 +59,9 @@ async function read(
   const topics = [...new Set(ranges.map(({ topic }) => topic))];
   const decoding = await createDecoding(query, topics, registry);
   const selection = new MessageSelection(query);
-  const formatRecords = createFormatter(query, topics, decoding !== undefined);
-  if (query.format === 'csv') await writeStdout(formatCsvHeader(query, decoding !== undefined));
+  const printsDecoded = decoding?.isPrinted ?? false;
+  const formatRecords = createFormatter(query, topics, printsDecoded);
+  if (query.format === 'csv') await writeStdout(formatCsvHeader(query, printsDecoded));
   const write = query.format === 'text' ? writeStyled : writeStdout;
   const names = query.deliveries ? await openTerminalNames(cluster, query.format) : undefined;
   const lookup = new HistoryLookup(cluster, printError, names);
@@ -79,7 +79,8 @@ async function read(
     select: async (records) => {
       const decoded = (await decoding?.decode(records)) ?? records;
       hint.sample(decoded);
-      return selection.select(decoded);
+      const selected = selection.select(decoded);
+      return decoding === undefined ? selected : selected.map(decoding.toOutput);
     },
     onMatches: (records) => (query.deliveries ? printHistories(records) : write(formatRecords(records))),
     isFull: () => selection.isFull,
@@ -108,14 +109,16 @@ async function read(
     printError(
       `${query.isMultiTopic ? `${topic}: ` : ''}partition ${partition} has no leader, and was not read`,
     );
-  return leaderless.length === 0 && !lookup.hasFailed ? 0 : 3;
+  const isIncomplete = leaderless.length > 0 || lookup.hasFailed || selection.hasRegistryFailure;
+  return isIncomplete ? 3 : 0;
 }
 
 /** The optional columns are last, because `publish` recognises the CSV by the start of its header. */
-function formatCsvHeader({ isMultiTopic, deliveries }: ReadArguments, decodes: boolean): string {
+function formatCsvHeader({ isMultiTopic, deliveries, uncommitted }: ReadArguments, decodes: boolean): string {
   const columns = [decodes ? decodedCsvHeader : csvHeader];
   if (isMultiTopic) columns.push('topic');
   if (deliveries) columns.push('publisher', 'deliveries');
+  if (uncommitted) columns.push('transaction');
   // As in an export, the byte order mark makes Excel read the file as UTF-8.
   return `\uFEFF${columns.join(',')}\r\n`;
 }
@@ -128,7 +131,7 @@ function formatHistoryJson(record: RecordWithHistory, isMultiTopic: boolean): st
 type RecordsFormatter = (records: readonly RecordWithHistory[]) => string | Uint8Array;
 
 function createFormatter(
-  { format, isMultiTopic, deliveries }: ReadArguments,
+  { format, isMultiTopic, deliveries, uncommitted }: ReadArguments,
   topics: readonly string[],
   decodes: boolean,
 ): RecordsFormatter {
@@ -140,21 +143,14 @@ function createFormatter(
     }
     case 'csv': {
       const formatRow = decodes ? writeDecodedCsvRow : writeCsvRow;
-      const formatExtraCells = (record: RecordWithHistory): string => {
-        const topicCell = isMultiTopic ? `,${toCsvCell(record.topic)}` : '';
-        return deliveries ? `${topicCell},${listHistoryCells(record).map(toCsvCell).join(',')}` : topicCell;
+      const formatLine = (record: RecordWithHistory): string => {
+        const cells = [formatRow(record)];
+        if (isMultiTopic) cells.push(toCsvCell(record.topic));
+        if (deliveries) cells.push(...listHistoryCells(record).map(toCsvCell));
+        if (uncommitted) cells.push(getUncommittedStatus(record) ?? '');
+        return `${cells.join(',')}\r\n`;
       };
-      let hasWarned = false;
-      return (records) => {
-        // Scripts may rely on the number of columns.
-        if (!hasWarned && records.some(getUncommittedStatus)) {
-          hasWarned = true;
-          printError(
-            'warning: CSV does not mark the messages of aborted and open transactions. Use --format json.',
-          );
-        }
-        return records.map((record) => `${formatRow(record)}${formatExtraCells(record)}\r\n`).join('');
-      };
+      return (records) => records.map(formatLine).join('');
     }
     case 'json': {
       if (deliveries)

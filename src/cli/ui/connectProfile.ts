@@ -8,8 +8,8 @@ import {
 } from '../common/resolveCluster.ts';
 
 /**
- * Unlike other commands, the dashboard waits for a cluster. It therefore uses the port of the cluster file
- * even while that port is closed.
+ * Unlike other commands, the dashboard waits for a cluster. It therefore uses the registry port of the
+ * cluster file even while that port is closed.
  * @throws {UsageError} if an option, a variable or the cluster file is invalid
  */
 export async function resolveUiProfile(

@@ -1,6 +1,7 @@
 /** Determines what cloning a topic will create and leave out. It changes nothing. */
 import type { Localizer } from '../../base/localizer.ts';
 import type { ConfigEntry, PartitionFailure } from '../adminService.ts';
+import { getClusterName } from '../clusterName.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 import { unlessForbidden } from '../errors.ts';
@@ -92,7 +93,7 @@ export async function planClone(options: CloneOptions): Promise<ClonePlan> {
   const maxMessageBytes = Number(configs['max.message.bytes'] ?? targetDefaults.maxMessageBytes);
   const hasRegistries = source.registry !== undefined && target.registry !== undefined;
   return {
-    clusterName: target.service.profile.name,
+    clusterName: getClusterName(target.service.profile),
     newTopic: { ...newTopic, configs },
     changedConfigs,
     omittedConfigs,

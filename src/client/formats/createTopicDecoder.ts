@@ -1,5 +1,6 @@
 /** Creates the decoder of a topic from the team's `.eddy/schemas.json` and the caller's own choices. */
 import type { Localizer } from '../../base/localizer.ts';
+import { unpackableCompressions } from '../../formats/messages/formats/detectCompression.ts';
 import type { RegistryService } from '../schemas/registryService.ts';
 import {
   findTopicChoice,
@@ -23,6 +24,13 @@ export interface TopicDecoderOptions extends DetectionOptions {
   /** Skips large payloads, to keep lists fast and small. */
   readonly skipsLarge?: boolean;
 }
+
+/** The detection of every view and filter, so that a filter selects the same messages everywhere. */
+export const fullDetection = {
+  detects: true,
+  detectsConnectJson: true,
+  compressions: unpackableCompressions,
+} as const;
 
 export function createTopicDecoder(topic: string, options: TopicDecoderOptions): RecordDecoder {
   const {

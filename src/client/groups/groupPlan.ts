@@ -4,6 +4,7 @@ import type { LocalizableText } from '../../base/localizer.ts';
 import type { TopicPartition } from '../../base/topicPartition.ts';
 import { type ActionResult, fromPartitionResults } from '../actionResult.ts';
 import type { PartitionResults } from '../adminService.ts';
+import { getClusterName } from '../clusterName.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { GroupDetail } from '../model.ts';
 
@@ -14,7 +15,7 @@ export interface GroupPlan {
 }
 
 export function createGroupPlan({ profile }: Pick<ClusterService, 'profile'>, groupId: string): GroupPlan {
-  return { cluster: profile.name || profile.bootstrapServers.join(','), groupId };
+  return { cluster: getClusterName(profile) || profile.bootstrapServers.join(','), groupId };
 }
 
 /** Returns the committed offsets, or the start offsets of a share group, by partition. */

@@ -92,7 +92,7 @@ export class AnyTypeSearch {
     } catch (error) {
       if (!(error instanceof RegistryError)) throw error;
       // Repeated attempts with a wrong password could lock the account.
-      if (error.failure === 'unauthorized') this.#registry = undefined;
+      if (error.failure === 'unauthorized' || error.failure === 'forbidden') this.#registry = undefined;
     }
   }
 }

@@ -12,6 +12,7 @@ import {
 } from '../../formats/schema/schema.ts';
 import { linkSource } from './registerSource.ts';
 import type { RegistryAdmin } from './registryService.ts';
+import { isFromOtherContext } from './subjectContext.ts';
 
 export type RegistrationStatus = { readonly subject: string } & (
   | { readonly state: 'new' }
@@ -38,7 +39,8 @@ export async function getRegistrationStatus(
   link = () => linkSource(registry, subject, source),
 ): Promise<RegistrationStatus> {
   const latest = await registry.version(subject, 'latest');
-  if (latest === undefined) return { subject, state: 'new' };
+  if (latest === undefined || isFromOtherContext(latest.subject, subject, registry.url))
+    return { subject, state: 'new' };
   const { version } = latest;
   const { schema, missing } = await link();
   if (missing.length > 0) return { subject, state: 'unlinked', version, missing };

@@ -29,7 +29,7 @@ import {
   RegistryError,
   type SubjectVersion,
 } from './registryService.ts';
-import { contextPrefix, inheritContext } from './subjectContext.ts';
+import { contextPrefix, inheritContext, isFromOtherContext } from './subjectContext.ts';
 
 const apicurioPath = /\/apis\/ccompat\/v\d+\/?$/;
 /**
@@ -163,8 +163,9 @@ export class RegistryClient implements RegistryAdmin {
       await this.#send('POST', subjectPath(subject), toRequestBody(schema)),
       readVersion,
     );
+    if (found === undefined || isFromOtherContext(found.subject, subject, this.url)) return undefined;
     // Karapace omits the references in this response.
-    const lacksReferences = found?.references.length === 0 && schema.references.length > 0;
+    const lacksReferences = found.references.length === 0 && schema.references.length > 0;
     return lacksReferences ? await this.version(subject, found.version) : found;
   }
 
@@ -263,8 +264,11 @@ export class RegistryClient implements RegistryAdmin {
     const query = subjectQuery(schema.subject === undefined ? scope : contextPrefix(schema.subject));
     const response = await this.#get(`/schemas/ids/${schema.id}/versions${query}`).catch(() => undefined);
     const locations = listReader(readSubjectAndVersion)(response?.json) ?? [];
-    const located = { ...schema, ...(locations.find(isPreferred) ?? locations[0]) };
-    if (located.subject !== undefined) return located;
+    const preferred = locations.find(isPreferred);
+    if (preferred !== undefined) return { ...schema, ...preferred };
+    if (locations.length > 0)
+      return { ...schema, ...locations[0], subjects: locations.map(({ subject }) => subject) };
+    if (schema.subject !== undefined) return schema;
     // `loadSource` takes the context of the references from the subject, which is unknown here.
     const references = schema.references.map((reference) => ({
       ...reference,

@@ -1,9 +1,10 @@
 /**
- * Sends one HTTP request to a schema registry, with authentication and TLS. Redirects are not followed, so
+ * Sends an HTTP request to a schema registry, with authentication and TLS. Redirects are not followed, so
  * credentials go only to the configured address.
  */
 import { Buffer } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { tryParseJson } from '../../base/tryParseJson.ts';
 import { userAgent } from '../../base/userAgent.ts';
 import { maskCredentials } from '../auth/maskCredentials.ts';
@@ -11,6 +12,7 @@ import { withProxyAdvice } from '../auth/proxySettings.ts';
 import { toRequestOptions } from '../auth/requestOptions.ts';
 import { withSystemAuthorities } from '../auth/systemAuthorities.ts';
 import { getBearerToken } from '../auth/tokens.ts';
+import { isInBackground } from '../connection/inBackground.ts';
 import { toKafkaError } from '../errors.ts';
 import type { RegistryProfile, RegistryResponse } from '../model.ts';
 import { RegistryError } from './registryService.ts';
@@ -20,15 +22,34 @@ export type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
 const mediaType = 'application/vnd.schemaregistry.v1+json';
 const timeoutSeconds = 15;
 const maxMebibytes = 32;
+/** The statuses that Confluent's client retries. */
+const retriableStatuses: ReadonlySet<number> = new Set([408, 429, 500, 502, 503, 504]);
+/** Together they outlast a rate limit per second, and end well before `getLookupTimeoutMs`. */
+const retryDelaysMs = [200, 400, 800];
 /** The profiles that have received a response, so their protocol and port are correct. */
 const provenProfiles = new WeakSet<RegistryProfile>();
 
 /**
+ * Retries a temporary error response, except in the background, where the next poll repeats the request.
  * @param path appended to the registry's URL without normalization, so a subject named `..` cannot change the
  * route
  * @throws {RegistryError} if there is no response
  */
 export async function sendRegistryRequest(
+  profile: RegistryProfile,
+  method: Method,
+  path: string,
+  body?: object,
+): Promise<RegistryResponse> {
+  for (const delayMs of isInBackground() ? [] : retryDelaysMs) {
+    const response = await sendOnce(profile, method, path, body);
+    if (!retriableStatuses.has(response.status)) return response;
+    await sleep(delayMs);
+  }
+  return await sendOnce(profile, method, path, body);
+}
+
+async function sendOnce(
   profile: RegistryProfile,
   method: Method,
   path: string,
@@ -94,13 +115,13 @@ export function toRegistryError(url: string, response: RegistryResponse): Regist
     );
   if (status === 403)
     return new RegistryError(
-      'unauthorized',
+      'forbidden',
       withProxyAdvice(
         `${registry} denied access (HTTP 403). ${detail ?? 'Check the permissions of the login.'}`,
         url,
       ),
     );
-  if (status >= 500 || status === 429)
+  if (status >= 500 || retriableStatuses.has(status))
     return new RegistryError(
       'unreachable',
       withProxyAdvice(`${registry} is not available (HTTP ${status}). ${detail ?? 'Try again later.'}`, url),

@@ -83,17 +83,26 @@ export interface RegisteredSchema extends NewSchema {
   readonly id?: number;
   readonly subject?: string;
   readonly version?: number;
+  /** All subjects that have this ID. It is set only if the requested subject is not known to have it. */
+  readonly subjects?: readonly string[];
   /** The schema with the same number as its global ID, if an Apicurio frame can refer to either schema. */
   readonly alternative?: RegisteredSchema;
 }
 
-export interface SubjectVersion extends Omit<RegisteredSchema, 'alternative'> {
+export interface SubjectVersion extends Omit<RegisteredSchema, 'alternative' | 'subjects'> {
   readonly id: number;
   readonly subject: string;
   readonly version: number;
 }
 
-export type RegistryFailure = 'unreachable' | 'unauthorized' | 'readOnly' | 'incompatible' | 'rejected';
+/** `unauthorized` is a rejected login. `forbidden` denies only one resource. */
+export type RegistryFailure =
+  | 'unreachable'
+  | 'unauthorized'
+  | 'forbidden'
+  | 'readOnly'
+  | 'incompatible'
+  | 'rejected';
 
 export class RegistryError extends Error {
   override readonly name = 'RegistryError';

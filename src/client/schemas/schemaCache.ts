@@ -7,7 +7,7 @@
 import { basename } from 'node:path';
 import { monotonicNow } from '../../base/clock.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import type { SchemaInfo } from '../../formats/messages/decoded.ts';
+import type { DecodingFailure, SchemaInfo } from '../../formats/messages/decoded.ts';
 import type { Schema, SchemaSource } from '../../formats/schema/schema.ts';
 import type { SchemaIdentifier } from '../../formats/schema/wire.ts';
 import { type AnyTypeScope, AnyTypeSearch, importsAny } from './anyTypeSearch.ts';
@@ -36,11 +36,13 @@ export interface KnownSchema {
   readonly source: SchemaSource;
   /** Set if the schema imports `Any`. */
   readonly anyTypes?: AnyTypeSearch;
+  /** See `RegisteredSchema.subjects`. */
+  readonly subjects?: readonly string[] | undefined;
   /** See `RegisteredSchema.alternative`. */
   readonly alternative?: KnownSchema | undefined;
 }
 
-export type SchemaLookup = KnownSchema | { readonly reason: string };
+export type SchemaLookup = KnownSchema | DecodingFailure;
 
 interface CacheEntry {
   readonly lookup: Promise<SchemaLookup>;
@@ -71,6 +73,11 @@ function toVersionKey(subject: string, version: number | string): string {
   return `${subject} version ${version}`;
 }
 
+function toDecodingFailure(error: Error): DecodingFailure {
+  const reason = error.message;
+  return error instanceof RegistryError ? { reason, isRegistryFailure: true } : { reason };
+}
+
 export class SchemaCache {
   /** The last failure of the registry or of a chosen schema. */
   lastProblem: string | undefined;
@@ -89,8 +96,11 @@ export class SchemaCache {
     this.#now = options.now ?? monotonicNow;
   }
 
-  /** @param subject the topic's subject, which selects the context of the ID */
-  async getByName(name: SchemaIdentifier, subject: string): Promise<SchemaLookup> {
+  /**
+   * @param subject the topic's subject, which selects the context of the ID
+   * @param choice the topic's choice, whose folders are searched for the types of `Any`
+   */
+  async getByName(name: SchemaIdentifier, subject: string, choice: SchemaChoice = {}): Promise<SchemaLookup> {
     const { l10n, registry } = this.#options;
     const id = 'id' in name ? name.id : 'guid' in name ? name.guid : name.uuid;
     if (name.type === 'glue' || name.type === 'azure') {
@@ -115,7 +125,7 @@ export class SchemaCache {
     }
     const load = async (): Promise<SchemaLookup> => {
       this.#misses.set(subject, [...misses, this.#now()]);
-      const schema = await this.#fetch(registry, () => registry.findSchema(name, subject), {});
+      const schema = await this.#fetch(registry, () => registry.findSchema(name, subject), choice);
       if (schema !== undefined) this.#misses.set(subject, misses);
       return schema ?? { reason: l10n.t('Schema {0} is not in the registry.', id) };
     };
@@ -199,7 +209,7 @@ export class SchemaCache {
     isImmutable: boolean,
   ): Promise<SchemaLookup> {
     const entry: CacheEntry = {
-      lookup: load().catch((error: Error) => ({ reason: error.message })),
+      lookup: load().catch(toDecodingFailure),
       expiresAtMs: Number.POSITIVE_INFINITY,
     };
     const [oldest = key] = this.#entries.keys();
@@ -212,7 +222,7 @@ export class SchemaCache {
 
   #backoffFailure(): SchemaLookup | undefined {
     return this.lastProblem !== undefined && this.#now() < this.#backoffUntilMs
-      ? { reason: this.lastProblem }
+      ? { reason: this.lastProblem, isRegistryFailure: true }
       : undefined;
   }
 
@@ -230,12 +240,11 @@ export class SchemaCache {
       const alternative = this.#compileRegistered(registry, schema.alternative, choice);
       return { ...known, alternative: await alternative.catch(() => undefined) };
     } catch (error) {
-      if (error instanceof RegistryError) this.lastProblem = error.message;
-      if (error instanceof RegistryError && error.failure !== 'rejected') {
-        // Repeated attempts with a wrong password could lock the account.
-        this.#backoffUntilMs =
-          error.failure === 'unauthorized' ? Number.POSITIVE_INFINITY : this.#now() + ttlMs;
-      }
+      if (!(error instanceof RegistryError)) throw error;
+      this.lastProblem = error.message;
+      if (error.failure === 'unreachable') this.#backoffUntilMs = this.#now() + ttlMs;
+      // Repeated attempts with a wrong password could lock the account.
+      if (error.failure === 'unauthorized') this.#backoffUntilMs = Number.POSITIVE_INFINITY;
       throw error;
     }
   }
@@ -245,8 +254,9 @@ export class SchemaCache {
     schema: RegisteredSchema,
     choice: SchemaChoice,
   ): Promise<KnownSchema> {
-    const { id, subject, version } = schema;
-    return await this.#compile(await registry.loadSource(schema), { id, subject, version }, choice);
+    const { id, subject, version, subjects } = schema;
+    const known = await this.#compile(await registry.loadSource(schema), { id, subject, version }, choice);
+    return { ...known, subjects };
   }
 
   #withTimeout<Result>(pending: Promise<Result>, registry: RegistryService): Promise<Result> {
@@ -272,7 +282,7 @@ export class SchemaCache {
     const { registry, protoFolders = {} } = this.#options;
     const { protoPaths, root } = choice.protoPaths === undefined ? protoFolders : choice;
     const scope = {
-      file: origin.file,
+      file: origin.file ?? choice.file,
       context: contextPrefix(origin.subject ?? choice.subject),
       protoPaths,
       root,

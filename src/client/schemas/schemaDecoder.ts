@@ -1,17 +1,26 @@
 /**
- * Decodes a key or value with the schema that the user chose, or else with the schema that the message refers
- * to. Decoding never throws. If it fails, the result contains the reason.
+ * Decodes a key or value with a schema. Avro and Protobuf data contain no names, so any other schema than the
+ * writer's can give a value another meaning. The schema whose ID is in the message therefore decides, except:
+ *
+ * - The user's own choice forces another type, but not another version of the same type.
+ * - An entry of `.eddy/schemas.json` replaces another type if the message may come from another registry.
+ *
+ * Decoding never throws. If it fails, the result contains the reason.
  */
 import { errorMessage } from '../../base/errors.ts';
 import { asBuffer, decodeUtf8 } from '../../formats/messages/bytes.ts';
+import { isErrorHeader } from '../../formats/messages/deadLetters/deadLetter.ts';
 import type { DecodedPayload } from '../../formats/messages/decoded.ts';
 import type { ReceivedRecord } from '../../formats/messages/message.ts';
+import { isDeadLetterName, isRetryName } from '../../formats/naming/derivedTopics.ts';
 import { parseJson, printJson } from '../../formats/schema/exactJson.ts';
 import type { SchemaOrigin } from '../../formats/schema/origin.ts';
 import { SchemaError, type SchemaSource } from '../../formats/schema/schema.ts';
 import { type RecordSide, readFrame, type SchemaFrame } from '../../formats/schema/wire.ts';
 import { extractFrameBody, type FrameBody, isProtobuf } from './frameBody.ts';
-import { type CacheOptions, SchemaCache, type SchemaLookup } from './schemaCache.ts';
+import { type CacheOptions, type KnownSchema, SchemaCache, type SchemaLookup } from './schemaCache.ts';
+import { topicForSubject } from './schemaNames.ts';
+import { contextPrefix } from './subjectContext.ts';
 import { isTeamChoice, type SchemaChoice } from './topicChoices.ts';
 
 type RecordData = Pick<ReceivedRecord, 'topic' | 'key' | 'value' | 'headers'>;
@@ -130,33 +139,35 @@ export class SchemaDecoder {
     return { ...longFrame, schema: { type: 'globalId', id: longFrame.schema.id } };
   }
 
-  /**
-   * Decodes with the chosen schema. If that fails, it uses the schema whose ID is in the message, which may
-   * be an older version.
-   */
   async decodeWithDetails(record: RecordData, side: RecordSide): Promise<DecodeAttempt | undefined> {
     const bytes = record[side];
     if (bytes === null) return undefined;
-    const choice = this.#options.choices[side];
+    const choice = this.#options.choices[side] ?? {};
     const frame = this.#readFrame(record, side);
-    const choiceResult = choice && (await this.#decodeWithChoice(choice, bytes, frame));
-    if (frame === undefined) return choiceResult;
-    if (choice !== undefined && choiceResult?.decoded.json !== undefined)
-      return isTeamChoice(choice)
-        ? await this.#preferWriterSchema(choiceResult, this.#getSubject(record, side))
-        : choiceResult;
-    const lookup = await this.cache.getByName(frame.schema, this.#getSubject(record, side));
-    const frameResult = this.#decodeFrame(
-      lookup,
-      bytes,
-      frame,
-      choiceResult === undefined ? choice?.message : undefined,
-    );
-    if (frameResult.decoded.json !== undefined) return frameResult;
+    const chosen = await this.cache.getByChoice(choice);
+    if (frame === undefined) return chosen && this.#decodeWithChoice(chosen, choice, bytes, undefined);
+    const writer = await this.cache.getByName(frame.schema, this.#getSubject(record, side), choice);
+    const forcedMessage = chosen === undefined && !isTeamChoice(choice) ? choice.message : undefined;
+    const written = this.#decodeFrame(writer, bytes, frame, forcedMessage);
+    const isWritten = written.decoded.json !== undefined;
+    let choiceResult: DecodeAttempt | undefined;
+    if (chosen !== undefined) {
+      const mayReplace = 'reason' in writer || !isTeamChoice(choice) || mayBeCopied(record, writer);
+      if (mayReplace && !(isWritten && isSameType(written, chosen, choice)))
+        choiceResult = this.#decodeWithChoice(chosen, choice, bytes, frame);
+      if (choiceResult?.decoded.json !== undefined) return choiceResult;
+    }
+    if (isWritten) return written;
+    // Avro data starts with a zero byte if its first field is null or 0. It can then be mistaken for a schema
+    // ID prefix, so it is also decoded without a prefix.
+    const unframed =
+      chosen && choice.frame === undefined && tryDecode(chosen, bytes, undefined, choice.message);
+    if (unframed && unframed.decoded.json !== undefined) return unframed;
+    if (choiceResult !== undefined && !written.decoded.isRegistryFailure) return choiceResult;
     // Many keys are 8-byte integers. Their first byte is usually zero, so they can be mistaken for a schema
     // ID prefix.
-    const isLong = side === 'key' && bytes.length === 8 && frame.body !== bytes;
-    return choiceResult ?? (isLong ? undefined : (decodePlainJson(frame) ?? frameResult));
+    const isLong = side === 'key' && bytes.length === 8 && frame.body !== bytes && chosen === undefined;
+    return isLong ? undefined : (decodePlainJson(frame) ?? written);
   }
 
   /** Uses the alternative of an Apicurio ID only if it is the one schema that fits the bytes. */
@@ -176,40 +187,18 @@ export class SchemaDecoder {
     return { ...byContentId, decoded: { ...byContentId.decoded, warning } };
   }
 
-  /**
-   * Decodes again with the writer's schema (the one whose ID is in the message). That result is preferred if
-   * both schemas describe the same Avro type. Avro data has no field names, so a different schema version
-   * could put values in the wrong fields.
-   */
-  async #preferWriterSchema(choiceResult: DecodeAttempt, subject: string): Promise<DecodeAttempt> {
-    const { frame, decoded } = choiceResult;
-    if (frame === undefined || decoded.schema?.kind !== 'AVRO') return choiceResult;
-    const frameResult = tryDecode(await this.cache.getByName(frame.schema, subject), frame.body, frame);
-    const { json, schema } = frameResult.decoded;
-    return json !== undefined && schema?.kind === 'AVRO' && schema.name === decoded.schema.name
-      ? frameResult
-      : choiceResult;
-  }
-
-  async #decodeWithChoice(
+  #decodeWithChoice(
+    chosen: SchemaLookup,
     choice: SchemaChoice,
     bytes: Uint8Array,
     frame: SchemaFrame | undefined,
-  ): Promise<DecodeAttempt | undefined> {
-    const { message } = choice;
-    const lookup = await this.cache.getByChoice(choice);
-    if (lookup === undefined) return undefined;
+  ): DecodeAttempt {
     const actualFrame = frame === undefined ? 'none' : frame.schema.type === 'glue' ? 'glue' : 'confluent';
     if (choice.frame !== undefined && choice.frame !== actualFrame) {
       const { l10n } = this.#options;
       return { decoded: { reason: l10n.t('The bytes do not start with the frame "{0}".', choice.frame) } };
     }
-    const framed = tryDecode(lookup, bytes, frame, message);
-    if (framed.decoded.json !== undefined || frame === undefined || choice.frame !== undefined) return framed;
-    // Avro data starts with a zero byte if its first field is null or 0. It can then be mistaken for a schema
-    // ID prefix, so it is also decoded without a prefix.
-    const unframed = tryDecode(lookup, bytes, undefined, message);
-    return unframed.decoded.json === undefined ? framed : unframed;
+    return tryDecode(chosen, bytes, frame, choice.message);
   }
 
   /**
@@ -232,6 +221,27 @@ export class SchemaDecoder {
     const isSame = decodedByFrame.json === decoded.json && name === decoded.schema?.name;
     return isSame && subject && version ? { type: 'subject', subject, version } : undefined;
   }
+}
+
+/**
+ * Returns true if only the subjects of other topics have the message's ID, as after a copy from another
+ * registry. Dead letters and retries have such IDs by design.
+ */
+function mayBeCopied({ topic, headers }: RecordData, { subjects }: KnownSchema): boolean {
+  if (subjects === undefined || isDeadLetterName(topic) || isRetryName(topic)) return false;
+  if (headers.some(({ key }) => isErrorHeader(key))) return false;
+  return subjects.every((subject) => {
+    const owner = topicForSubject(subject.slice(contextPrefix(subject).length));
+    return owner !== undefined && owner !== topic;
+  });
+}
+
+/** A Protobuf file without a chosen message stands for all its messages, whose order can change. */
+function isSameType({ decoded }: DecodeAttempt, chosen: SchemaLookup, { message }: SchemaChoice): boolean {
+  if ('reason' in chosen || chosen.schema.kind !== decoded.schema?.kind) return false;
+  const { name } = decoded.schema;
+  if (!isProtobuf(chosen.schema)) return chosen.schema.name === name;
+  return message === undefined ? chosen.schema.messages.includes(name ?? '') : message === name;
 }
 
 function tryDecode(

@@ -12,3 +12,12 @@ export function contextPrefix(subject = ''): string {
 export function inheritContext(subject: string, parentSubject: string | undefined): string {
   return contextPrefix(subject) === '' ? contextPrefix(parentSubject) + subject : subject;
 }
+
+/**
+ * Returns true if a response is about another context than the request. If neither the subject nor the URL
+ * names a context, Confluent's registry also searches the other contexts.
+ */
+export function isFromOtherContext(responseSubject: string, subject: string, registryUrl: string): boolean {
+  if (contextPrefix(subject) !== '' || /\/contexts\/[^/]+\/*$/.test(registryUrl)) return false;
+  return !['', ':.:'].includes(contextPrefix(responseSubject));
+}

@@ -92,6 +92,12 @@ export function isTeamChoice(choice: SchemaChoice): choice is TopicChoice {
   return 'topic' in choice;
 }
 
+/** Returns the user's own choice of a Protobuf message, also if its schema comes from the team's entry. */
+export function withChosenMessage(base: SchemaChoice | undefined, message: string): SchemaChoice {
+  const { topic: _topic, side: _side, ...choice }: Partial<TopicChoice> = base ?? {};
+  return { ...choice, message };
+}
+
 /** Merges the choices of these folders in order. The file is optional in each. Never rejects. */
 export async function readTopicChoices(roots: readonly string[]): Promise<TopicChoices> {
   const all = await Promise.all(roots.map(readChoicesFile));

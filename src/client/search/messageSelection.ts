@@ -4,6 +4,7 @@
  */
 import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
+import { compileConditions, type ExpressionCondition } from '../../formats/messages/filter/conditions.ts';
 import {
   describeEvaluationFailure,
   describeFilterWarning,
@@ -27,7 +28,7 @@ export interface SelectionQuery extends Pick<ReadScope, 'from' | 'to'> {
   readonly key?: string | undefined;
   /** The expression of `--where`, which is also one of the `tests`. */
   readonly where: string | undefined;
-  /** The text of `--search`, which is the last of the `tests`. */
+  /** The text of the first `--search`, which follows the expression in the `tests`. */
   readonly search?: string | undefined;
   readonly max: number;
 }
@@ -48,6 +49,8 @@ export class MessageSelection {
   #hasSelected = false;
   #hasEncodedFields = false;
   #hasOpaqueValues = false;
+  #hasRegistryFailure = false;
+  #conditions: readonly ExpressionCondition[] | undefined;
   #isPastEnd = false;
   #isFollowing = false;
 
@@ -60,6 +63,11 @@ export class MessageSelection {
   /** True if the query has a filter or a key, and no message has been selected. */
   get hasNoMatch(): boolean {
     return !this.#hasSelected && (this.#query.tests.length > 0 || this.#query.key !== undefined);
+  }
+
+  /** True if a message that may match was skipped, because a request to the schema registry failed. */
+  get hasRegistryFailure(): boolean {
+    return this.#hasRegistryFailure;
   }
 
   /** True if no more messages will be selected. */
@@ -143,7 +151,7 @@ export class MessageSelection {
     }
     if (key !== undefined && !hasKey(record, key)) {
       const failure = findUnsearchedPart(record, ['key']);
-      if (failure !== undefined) this.#countFailure(failure);
+      if (failure !== undefined) this.#countFailure(record, failure);
       return false;
     }
     this.#warningCollector.add(record);
@@ -153,14 +161,24 @@ export class MessageSelection {
       const result = test(record);
       if (result === false) return false;
       if (result !== true) {
-        this.#countFailure(result);
+        this.#countFailure(record, result);
         return false;
       }
     }
     return true;
   }
 
-  #countFailure(failure: EvaluationFailure): void {
+  /** Returns true if a condition that needs no undecoded data rejects the message. */
+  #isExcluded(record: StoredRecord): boolean {
+    if (this.#conditions === undefined) {
+      const compiled = compileConditions(this.#query.where?.trim() || 'true');
+      this.#conditions = 'conditions' in compiled ? compiled.conditions : [];
+    }
+    return this.#conditions.some(({ test }) => test(record) === false);
+  }
+
+  #countFailure(record: StoredRecord, failure: EvaluationFailure): void {
+    if (failure.isRegistryFailure) this.#hasRegistryFailure ||= !this.#isExcluded(record);
     // A count would be too low, because the prefilter can skip such values.
     if (failure.undecoded !== undefined && failure.undecoded.compression === undefined) {
       this.#hasOpaqueValues = true;

@@ -1,6 +1,7 @@
 /** The cluster-level commands. This file has the prompts, and `LocalCluster` does the work. */
 
 import * as vscode from 'vscode';
+import { getShownClusterName } from '../../client/clusterName.ts';
 import type { RemoteClusters } from '../../services/savedClusters/remoteClusters.ts';
 import type { CommandId } from '../../views/commands/table.ts';
 import { abortTransaction } from '../../views/dashboard/cluster/abortTransaction.ts';
@@ -11,10 +12,11 @@ import { runCommand } from '../commands/runCommand.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { pick } from '../common/quickInputs.ts';
-import { copyWithStatus, showNotice } from '../common/showNotice.ts';
+import { copyWithStatus, showNotice, showStatus } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { brokerCommands } from './brokerCommands.ts';
 import type { LocalCluster } from './localCluster.ts';
+import { nameLocalCluster } from './nameLocalCluster.ts';
 import { clusterSection, readConfiguredPlace } from './settings.ts';
 import { deleteStoredData } from './storedData.ts';
 
@@ -29,8 +31,8 @@ export function registerClusterCommands(
     ...brokerCommands(),
     'eddy.transaction.abort': ({ service, transactionalId }) =>
       abortTransaction(vsCodeDialogs, service, transactionalId),
-    'eddy.cluster.stop': () => withViewProgress(() => local.stop()),
-    'eddy.cluster.restart': () => withViewProgress(() => local.restart()),
+    'eddy.cluster.stop': () => runAndReport(local, 'stop'),
+    'eddy.cluster.restart': () => runAndReport(local, 'restart'),
     'eddy.cluster.discardAndStop': () => discardAndStop(local),
     'eddy.cluster.discardAndRestart': () => discardAndRestart(local),
     'eddy.cluster.detach': () => local.stop(),
@@ -62,14 +64,29 @@ async function keepOnDisk(local: LocalCluster): Promise<void> {
   await withViewProgress(() => local.start());
 }
 
+/** The side bar and the status bar may show another cluster, so a window with several gets a result. */
+async function runAndReport(
+  local: LocalCluster,
+  action: 'stop' | 'restart' | 'discardAndStop' | 'discardAndRestart',
+): Promise<void> {
+  const previous = local.connection;
+  await withViewProgress(() => local[action]());
+  const name = getShownClusterName(previous?.service.profile);
+  if (name === undefined || local.connection === previous) return;
+  const { kind } = local.status;
+  if (kind === 'running') showStatus(vscode.l10n.t('Restarted: {0}', name));
+  if (kind === 'stopped' && (action === 'stop' || action === 'discardAndStop'))
+    showStatus(vscode.l10n.t('Stopped: {0}', name));
+}
+
 async function discardAndStop(local: LocalCluster): Promise<void> {
   if (await confirmDataLoss(local, vscode.l10n.t('Delete and Stop')))
-    await withViewProgress(() => local.discardAndStop());
+    await runAndReport(local, 'discardAndStop');
 }
 
 async function discardAndRestart(local: LocalCluster): Promise<void> {
   if (await confirmDataLoss(local, vscode.l10n.t('Delete and Restart')))
-    await withViewProgress(() => local.discardAndRestart());
+    await runAndReport(local, 'discardAndRestart');
 }
 
 /**
@@ -85,7 +102,7 @@ async function confirmDataLoss(local: LocalCluster, action: string): Promise<boo
   const detail = vscode.l10n.t(
     'All topics, messages, consumer groups, offsets, and schemas of this workspace are deleted permanently.',
   );
-  return await confirmDeletion(vscode.l10n.t('Delete the data of the Kafka cluster?'), detail, action);
+  return await confirmDeletion(vscode.l10n.t('Delete the data of the embedded cluster?'), detail, action);
 }
 
 async function showMenu(cluster: CommandCluster, local: LocalCluster): Promise<void> {
@@ -147,7 +164,7 @@ async function copyBootstrapServers(
 function watchRestartSettings(local: LocalCluster): vscode.Disposable {
   const offerRestart = async (message: string): Promise<void> => {
     const restart = vscode.l10n.t('Restart');
-    if ((await showNotice('info', message, restart)) === restart)
+    if ((await showNotice('info', nameLocalCluster(message, local), restart)) === restart)
       await withViewProgress(() => local.restartOnSamePorts());
   };
   return vscode.workspace.onDidChangeConfiguration((change) => {

@@ -92,7 +92,11 @@ function nameStep(l10n: Localizer): ClusterStep {
     run: async (draft, position) => {
       const value = draft.saved.name === '' ? (draft.saved.bootstrapServers[0] ?? '') : draft.saved.name;
       const prompt = l10n.t('Display name of the cluster');
-      const validate = (text: string) => (text === '' ? l10n.t('Enter a name.') : undefined);
+      const validate = (text: string): string | undefined => {
+        if (text === '') return l10n.t('Enter a name.');
+        if (!draft.isNameTaken?.(text)) return undefined;
+        return l10n.t('Enter another name. A cluster with this name already exists.');
+      };
       return applyToDraft(draft, await promptText({ prompt, value, validate }, position), (name) => ({
         name,
       }));

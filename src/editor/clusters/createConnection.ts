@@ -16,7 +16,11 @@ export function createConnection(profile: ClusterProfile, hasMajority?: () => bo
 }
 
 /** Returns undefined unless a cluster runs in this window or is attached. */
-export function localProfile(status: ClusterStatus, security: ClusterSecurity): ClusterProfile | undefined {
+export function localProfile(
+  status: ClusterStatus,
+  security: ClusterSecurity,
+  listOtherClusters: NonNullable<ClusterProfile['listOtherClusters']>,
+): ClusterProfile | undefined {
   if (status.kind !== 'running' && status.kind !== 'attached') return undefined;
   const isEmbedded = status.kind === 'running';
   const url = status.schemaRegistry?.url;
@@ -25,6 +29,7 @@ export function localProfile(status: ClusterStatus, security: ClusterSecurity): 
     name: isEmbedded ? vscode.l10n.t('Embedded cluster') : vscode.l10n.t('Attached cluster'),
     bootstrapServers: status.bootstrapServers,
     security,
+    listOtherClusters,
     ...(url !== undefined && { schemaRegistry: { url } }),
   };
 }

@@ -55,7 +55,7 @@ export const lifecyclePrompts = {
     );
     const choice = await vsCodeDialogs.confirm({
       severity: 'warning',
-      message: vscode.l10n.t('Could not save all data of the Kafka cluster.'),
+      message: vscode.l10n.t('Could not save all data of the embedded cluster.'),
       detail: `${reason}\n\n${advice}`,
       actions: [vscode.l10n.t('Keep Running'), stop],
     });

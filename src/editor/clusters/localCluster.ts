@@ -3,7 +3,7 @@
  * cluster that another window or process runs.
  */
 import * as vscode from 'vscode';
-import type { ClusterSecurity } from '../../client/model.ts';
+import type { ClusterProfile, ClusterSecurity } from '../../client/model.ts';
 import type { ServerOptions } from '../../cluster/server/control.ts';
 import type { NamingPolicy } from '../../formats/naming/policy.ts';
 import {
@@ -48,6 +48,7 @@ import { StorageWarnings } from './storageWarnings.ts';
 export interface LocalClusterDependencies extends ClusterProjectDependencies {
   /** The bundle that runs the brokers. */
   readonly workerFile: string;
+  readonly listSavedClusters: NonNullable<ClusterProfile['listOtherClusters']>;
 }
 
 export class LocalCluster implements vscode.Disposable {
@@ -57,6 +58,7 @@ export class LocalCluster implements vscode.Disposable {
   readonly #embedded: EmbeddedCluster;
   readonly #storageWarnings: StorageWarnings;
   readonly #evictionNotifier = new EvictionNotifier();
+  readonly #listSavedClusters: LocalClusterDependencies['listSavedClusters'];
   readonly #lifecycle: ClusterLifecycle;
   readonly #connectionChanged = new vscode.EventEmitter<void>();
   readonly #statusChanged = new vscode.EventEmitter<void>();
@@ -79,6 +81,7 @@ export class LocalCluster implements vscode.Disposable {
     const { workerFile, storagePaths, workspaceState, log } = dependencies;
     this.storagePaths = storagePaths;
     this.#log = log;
+    this.#listSavedClusters = dependencies.listSavedClusters;
     this.project = new ClusterProject(dependencies, () => this.#statusChanged.fire());
     const runTracker = new RunTracker(storagePaths, workspaceState);
     this.#storageWarnings = new StorageWarnings(log, () =>
@@ -132,8 +135,7 @@ export class LocalCluster implements vscode.Disposable {
 
   /** Kafka's `auto.create.topics.enable`. Undefined unless the cluster runs in this window. */
   get autoCreatesTopics(): boolean | undefined {
-    if (this.status.kind !== 'running') return undefined;
-    return readAutoCreateTopics(this.#lifecycle.options);
+    return this.status.kind === 'running' ? readAutoCreateTopics(this.#lifecycle.options) : undefined;
   }
 
   /** The workspace's cluster file. Undefined unless a cluster runs here or is attached. */
@@ -369,10 +371,8 @@ export class LocalCluster implements vscode.Disposable {
   #update({ reconnects = false } = {}): void {
     const status = this.status;
     this.#evictionNotifier.update(status);
-    const profile = localProfile(
-      status,
-      status.kind === 'running' ? this.#security.internalClient : this.#attachClient,
-    );
+    const security = status.kind === 'running' ? this.#security.internalClient : this.#attachClient;
+    const profile = localProfile(status, security, this.#listSavedClusters);
     const key = getConnectionKey(profile);
     if (status.kind !== 'running' && this.#lastStatusKind === 'running') this.project.cancel();
     if (reconnects || key !== (this.#connection?.key ?? '')) {

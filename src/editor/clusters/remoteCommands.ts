@@ -2,6 +2,7 @@
 
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
+import { findClusters } from '../../services/run/preconditions.ts';
 import { type ClusterDraft, isComplete } from '../../services/savedClusters/clusterDraft.ts';
 import { toRegistryDraft } from '../../services/savedClusters/registryDraft.ts';
 import type { RemoteClusters } from '../../services/savedClusters/remoteClusters.ts';
@@ -77,7 +78,7 @@ async function add(
   runTest: RunConnectionTest,
 ): Promise<void> {
   const initialDraft = { saved: blankCluster(), secrets: {}, stored: new Set<SecretField>() };
-  await saveNew(clusters, remotes, await promptAndTest(initialDraft, true, runTest));
+  await saveNew(clusters, remotes, await promptAndTest(clusters, initialDraft, true, runTest));
 }
 
 /**
@@ -95,7 +96,7 @@ async function importCluster(
   if (imported === undefined) return;
   const wizard =
     isComplete(imported) && isComplete(toRegistryDraft(imported)) ? promptForNameAndAccess : undefined;
-  await saveNew(clusters, remotes, await promptAndTest(imported, true, runTest, wizard));
+  await saveNew(clusters, remotes, await promptAndTest(clusters, imported, true, runTest, wizard));
 }
 
 function blankCluster(): SavedCluster {
@@ -128,7 +129,7 @@ async function edit(
 ): Promise<void> {
   const stored = await loadForPrompt(remotes.storedSecrets(saved.id));
   if (stored === undefined) return;
-  const draft = await promptAndTest({ saved, secrets: {}, stored }, false, runTest, wizard);
+  const draft = await promptAndTest(clusters, { saved, secrets: {}, stored }, false, runTest, wizard);
   if (draft === undefined) return;
   await remotes.save(draft.saved, draft.secrets);
   await clusters.reconnect(draft.saved.id);
@@ -140,13 +141,20 @@ async function edit(
  * @param firstWizard A shorter wizard for the first attempt.
  */
 async function promptAndTest(
+  clusters: WindowClusters,
   initialDraft: ClusterDraft,
   isNew: boolean,
   runTest: RunConnectionTest,
   firstWizard: typeof promptForCluster = promptForCluster,
 ): Promise<ClusterDraft | undefined> {
   let wizard = firstWizard;
-  for (let current = initialDraft; ; ) {
+  const isNameTaken = (name: string): boolean => {
+    // A stored cluster may already share its name, and can be edited without a new one.
+    if (!isNew && name === initialDraft.saved.name) return false;
+    const others = clusters.choices.all.filter(({ id }) => id !== initialDraft.saved.id);
+    return findClusters(name, others).length > 0;
+  };
+  for (let current: ClusterDraft = { ...initialDraft, isNameTaken }; ; ) {
     const draft = await wizard(current, isNew, vscode.l10n);
     if (draft === undefined) return undefined;
     const { failed, text } = await runTest(draft.saved, draft);

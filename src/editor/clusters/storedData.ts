@@ -28,7 +28,7 @@ export async function deleteStoredData(local: LocalCluster): Promise<void> {
   ];
   if (await isStoredDataInUse(storagePaths))
     paragraphs.push(vscode.l10n.t('A cluster is using the stored data, possibly in another window.'));
-  const question = vscode.l10n.t('Delete all stored cluster data?');
+  const question = vscode.l10n.t('Delete all stored data of the embedded cluster?');
   if (await confirmDeletion(question, paragraphs.join('\n\n'), vscode.l10n.t('Delete')))
     await local.deleteSavedData();
 }

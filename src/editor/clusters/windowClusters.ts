@@ -237,7 +237,8 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
 
   async #open(saved: SavedCluster): Promise<RemoteConnection> {
     const profile = await this.#remotes.loadProfile(saved, {}, vscode.l10n);
-    const connection = createConnection({ ...profile, isRemote: true });
+    const listOtherClusters = () => this.choices.all.filter(({ id }) => id !== saved.id);
+    const connection = createConnection({ ...profile, isRemote: true, listOtherClusters });
     return { saved, connection, close: () => connection.service.close() };
   }
 

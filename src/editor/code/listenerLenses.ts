@@ -86,8 +86,9 @@ export class ListenerLenses implements LensSource, vscode.Disposable {
   #getTitle(topic?: string): string {
     const { l10n } = vscode;
     const profile = this.#clusters.current?.service.profile;
-    if (topic !== undefined) return l10n.t('Publish to {0}', appendClusterName(topic, profile, l10n));
-    if (profile?.isRemote) return l10n.t('Publish test message to {0}…', profile.name);
+    const remote = profile?.isRemote ? profile : undefined;
+    if (topic !== undefined) return l10n.t('Publish to {0}', appendClusterName(topic, remote, l10n));
+    if (remote !== undefined) return l10n.t('Publish test message to {0}…', remote.name);
     return l10n.t('Publish test message…');
   }
 

@@ -7,7 +7,9 @@
 import * as vscode from 'vscode';
 import { errorStack } from '../../base/errors.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { prefixClusterName } from '../../client/clusterName.ts';
 import { appendErrorName, toKafkaError } from '../../client/errors.ts';
+import type { ClusterProfile } from '../../client/model.ts';
 import { RegistryError } from '../../client/schemas/registryService.ts';
 import type { SavedCluster } from '../../services/savedClusters/savedCluster.ts';
 import type { CommandEntry, ConnectedTarget, TargetType } from '../../views/commands/entry.ts';
@@ -99,7 +101,7 @@ async function invoke(
     return await handler(...parameters, ...args);
   } catch (error) {
     // Show the error before the refresh, which can take a long time if the cluster is down.
-    return void showFailure(host, cluster, error);
+    return void showFailure(host, cluster, error, writes ? connection?.service.profile : undefined);
   } finally {
     const isInRegistry = type === 'registry' || type === 'subject' || type === 'schema';
     if (refreshes) await (isInRegistry ? host.explorer.registry : host.explorer).refresh();
@@ -110,13 +112,19 @@ function needsConnection(type: TargetType | undefined): type is ConnectedTarget 
   return type !== undefined && type in connectedResolvers;
 }
 
-async function showFailure({ log }: CommandHost, { id }: CommandCluster, error: unknown): Promise<void> {
+/** @param changed the cluster that the command tried to change */
+async function showFailure(
+  { log }: CommandHost,
+  { id }: CommandCluster,
+  error: unknown,
+  changed?: ClusterProfile,
+): Promise<void> {
   if (isCanceled(error)) return;
   if (error instanceof ConnectionEndedError) return void showNotice('warning', error.message);
   const isRemote = id !== embeddedId;
   const { name, message } = toKafkaError(error);
   const cannotConnect =
-    error instanceof RegistryError && ['unreachable', 'unauthorized'].includes(error.failure);
+    error instanceof RegistryError && ['unreachable', 'unauthorized', 'forbidden'].includes(error.failure);
   if (error instanceof NoRegistryError || (cannotConnect && isRemote)) {
     const [action, command, argument] = isRemote
       ? [vscode.l10n.t('Edit Schema Registry…'), 'eddy.cluster.editRegistry' satisfies CommandId, id]
@@ -126,5 +134,6 @@ async function showFailure({ log }: CommandHost, { id }: CommandCluster, error: 
     return;
   }
   if (name === 'UNKNOWN' && !(error instanceof RegistryError)) log.error(errorStack(error));
-  await showNotice('error', name === 'UNKNOWN' ? message : appendErrorName(message, name));
+  const text = name === 'UNKNOWN' ? message : appendErrorName(message, name);
+  await showNotice('error', prefixClusterName(text, changed));
 }

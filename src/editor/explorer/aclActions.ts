@@ -1,7 +1,7 @@
 /** The Create ACL and Delete ACL commands, for any cluster that has an authorizer. */
 
 import * as vscode from 'vscode';
-import { describeClusterResult, prefixClusterName } from '../../client/clusterName.ts';
+import { describeClusterResult, getClusterName, prefixClusterName } from '../../client/clusterName.ts';
 import {
   type AclDeletionPlan,
   executeAclDeletion,
@@ -26,7 +26,7 @@ export function aclActions(local: LocalCluster) {
     async 'eddy.acl.delete'({ service: { admin, profile }, acl, l10n }) {
       if (acl === undefined) return;
       const plan = await planAclDeletion(admin, acl);
-      if (!(await confirmDelete(plan, profile.name))) return;
+      if (!(await confirmDelete(plan, getClusterName(profile)))) return;
       void showNotice(...describeClusterResult(await executeAclDeletion(admin, plan), profile, l10n));
     },
   } satisfies Handlers;

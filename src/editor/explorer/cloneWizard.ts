@@ -6,6 +6,7 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { type CloneResult, cloneTopic } from '../../client/admin/cloneTopic.ts';
 import { describeClonePlan, describeCloneResult } from '../../client/admin/describeClone.ts';
 import { type CloneOptions, type ClonePlan, planClone } from '../../client/admin/planClone.ts';
+import { getClusterName, prefixClusterName } from '../../client/clusterName.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import {
@@ -83,7 +84,7 @@ async function cloneTo(
     if (plan === undefined || !(await confirmPlan(plan, l10n))) return 'cancel';
     const result = await copyWithProgress(plan, options, l10n);
     const { severity, text } = describeCloneResult(result, name.value, l10n);
-    void showNotice(severity, text);
+    void showNotice(severity, prefixClusterName(text, target.service.profile));
     return 'done';
   } finally {
     await target.close();
@@ -116,7 +117,7 @@ async function promptForName(
     {
       prompt: l10n.t(
         'Name of the copy on {0}. It gets the same partitions and changed configs, and {1}.',
-        target.profile.name,
+        getClusterName(target.profile),
         messagesText(messageCount, l10n),
       ),
       value: target === service ? suggestCopyName(topic, rules) : topic,

@@ -1,7 +1,7 @@
 /** The prompts of the Delete Messages command. */
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { parseOffset } from '../../base/parseOffset.ts';
-import { describeClusterResult } from '../../client/clusterName.ts';
+import { describeClusterResult, getClusterName } from '../../client/clusterName.ts';
 import {
   countPurgedOffsets,
   executePurge,
@@ -28,6 +28,7 @@ export async function deleteMessages(target: TopicTarget, live: FoldedGroupSourc
   if (obstacle !== undefined) return void showNotice('warning', obstacle);
   const groupIds = wholeTopic.commits.map(({ groupId }) => groupId);
   const foldedGroupIds = new Set((await readFoldedGroups(live, groupIds)).map(({ groupId }) => groupId));
+  target.signal.throwIfAborted();
   const plan = await promptForPlan({ ...wholeTopic, foldedGroupIds }, target);
   if (plan === undefined) return;
   const result = await withViewProgress(() => executePurge(service, plan));
@@ -59,7 +60,7 @@ async function confirm(
   const resetHint = l10n.t('Select Reset Offsets in the menu of each group.');
   const paragraphs = [
     ...listPurgeWarnings(plan, resetHint, l10n),
-    l10n.t('Cluster: {0}', service.profile.name),
+    l10n.t('Cluster: {0}', getClusterName(service.profile)),
   ];
   const question = l10n.t('Delete {0} of {1}?', describeLoss(plan, l10n), topic);
   return await showDialog('warning', question, paragraphs.join('\n\n'), ...actions);

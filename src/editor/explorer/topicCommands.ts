@@ -129,13 +129,10 @@ async function deleteTopics(
     ...(others.length === 0 ? [] : [formatLimitedList(names, l10n, { separator: '\n' })]),
     l10n.t('All messages are deleted as well. This cannot be undone.'),
   ].join('\n\n');
+  const message = prefixClusterName(question, connection.service.profile);
   const isConfirmed = isEmbedded
-    ? (await showDialog('warning', question, detail, action)) === action
-    : await confirmByTyping(
-        prefixClusterName(question, connection.service.profile),
-        others.length === 0 ? first : String(names.length),
-        l10n,
-      );
+    ? (await showDialog('warning', message, detail, action)) === action
+    : await confirmByTyping(message, others.length === 0 ? first : String(names.length), l10n);
   if (!isConfirmed) return;
   recreationNotice.trackDeletion(names);
   const result = await withViewProgress(() => executeTopicDeletion(connection.service, plan));

@@ -1,4 +1,6 @@
 /** Prompts before a block creates a topic on a remote cluster, or first uses one of its existing groups. */
+
+import { getClusterName } from '../../client/clusterName.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { describeSideEffect, type SideEffect } from '../../services/run/sideEffect.ts';
 import type { HostDialogs } from '../../views/dashboard/host/dashboardHost.ts';
@@ -28,7 +30,7 @@ async function promptIfNeeded(host: Dialogs, service: ClusterService, effect: Si
   const { l10n } = host;
   const detail = await describeSideEffect(service, effect, l10n);
   if (detail === undefined) return true;
-  const { name } = service.profile;
+  const name = getClusterName(service.profile);
   const [message, action] =
     effect.kind === 'createTopic'
       ? [l10n.t('Create topic {0} on {1}?', effect.topic, name), l10n.t('Create and Publish')]

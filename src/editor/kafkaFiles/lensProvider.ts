@@ -2,11 +2,10 @@
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
-import { getShownClusterName } from '../../client/clusterName.ts';
 import { type KafkaFile, shiftSpan } from '../../formats/kafkaFile/syntax.ts';
 import { clusterAt } from '../../formats/kafkaFile/variables/definitions.ts';
 import { findRowFile } from '../../formats/kafkaFile/variables/rows.ts';
-import { checkClusterGuard } from '../../services/run/preconditions.ts';
+import { findClusters } from '../../services/run/preconditions.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { isKafkaFile, type KeyedBlock, keyedBlocks, parseDocument } from '../common/blocks.ts';
 import type { LensSource } from '../common/lensPacer.ts';
@@ -85,12 +84,15 @@ export class LensProvider implements LensSource, vscode.Disposable {
     const reference = { uri: document.uri.toString(), key };
     const profile = this.#clusters.current?.service.profile;
     const requiredCluster = clusterAt(file, entry);
+    // If several clusters have the name, the block keeps its lenses, and a click reports that.
+    const isForOtherCluster =
+      profile && requiredCluster && findClusters(requiredCluster, [profile]).length === 0;
     const state = {
       producer: this.#producers.state(reference),
       consumer: this.#consumers.state(reference),
       cluster: profile?.name,
-      remoteName: getShownClusterName(profile),
-      otherCluster: profile && checkClusterGuard(requiredCluster, profile, vscode.l10n) && requiredCluster,
+      remoteName: profile?.isRemote ? profile.name : undefined,
+      otherCluster: isForOtherCluster ? requiredCluster : undefined,
       rowsInFile: rows && 'count' in rows ? rows.count : undefined,
     };
     return toCodeLenses(range, createBlockLenses(block, reference, state, vscode.l10n));

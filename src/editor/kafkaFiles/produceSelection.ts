@@ -2,6 +2,7 @@
 
 import { posix } from 'node:path';
 import * as vscode from 'vscode';
+import { getClusterName } from '../../client/clusterName.ts';
 import type { FileDialogTarget } from '../../views/dashboard/publish/publishFile.ts';
 import { publishText } from '../../views/dashboard/publish/publishText.ts';
 import type { CommandCluster, CommandConnection } from '../commands/commandCluster.ts';
@@ -106,7 +107,7 @@ async function chooseTopic(
 }
 
 function pickerTitle({ selections }: EditorText, { service }: CommandConnection): string {
-  const { name } = service.profile;
+  const name = getClusterName(service.profile);
   if (selections.length === 0) {
     return vscode.l10n.t('Publish the whole file to a topic on {0}', name);
   }

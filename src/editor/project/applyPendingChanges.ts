@@ -2,6 +2,7 @@
 
 import * as vscode from 'vscode';
 import { formatLimitedList } from '../../base/formatLimitedList.ts';
+import { prefixClusterName } from '../../client/clusterName.ts';
 import { applyComparison } from '../../services/clusters/embedded/applyComparison.ts';
 import {
   compareClusterFile,
@@ -11,6 +12,7 @@ import { formatPendingChanges, hasDeletingChange } from '../../services/clusters
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
+import { nameLocalCluster } from '../clusters/nameLocalCluster.ts';
 import { findProjectFile, loadProjectFile, notifyFileError } from '../clusters/projectFile.ts';
 import type { ClusterConnection } from '../commands/clusterConnection.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
@@ -36,7 +38,12 @@ export async function applyPendingChanges(local: LocalCluster, log: vscode.LogOu
         throw new Error(vscode.l10n.t('The cluster stopped or restarted during the prompt. Try again.'));
       if (!(await withViewProgress(() => applyComparison(local, file, comparison, vscode.l10n)))) return;
       for (const { text } of comparison.changes) log.info(`applied ${clusterFilePath}: ${text}`);
-      showStatus(vscode.l10n.t('Applied {0} (changes: {1})', clusterFilePath, comparison.changes.length));
+      showStatus(
+        nameLocalCluster(
+          vscode.l10n.t('Applied {0} (changes: {1})', clusterFilePath, comparison.changes.length),
+          local,
+        ),
+      );
     }
     if (owner !== undefined && file !== undefined) await offerSeeds(file, connection, log);
   } catch (error) {
@@ -76,7 +83,7 @@ async function offerSeeds(
   const { seedCluster } = await import('../../services/project/seedCluster.ts');
   const target = { service, registry, environment: 'embedded' };
   for (const warning of await withViewProgress(() => seedCluster(file, target))) log.warn(warning);
-  showStatus(vscode.l10n.t('Ran the seed files'));
+  showStatus(prefixClusterName(vscode.l10n.t('Ran the seed files'), service.profile));
 }
 
 /** @param owner the project or process that runs the cluster, if it is attached */

@@ -2,6 +2,7 @@
 import * as vscode from 'vscode';
 import { findSnapshot, type SnapshotStore } from '../../services/clusters/embedded/snapshotStore.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
+import { nameLocalCluster } from '../clusters/nameLocalCluster.ts';
 import { embeddedId } from '../commands/clusterConnection.ts';
 import type { CommandCluster } from '../commands/commandCluster.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -47,9 +48,9 @@ async function reset(local: LocalCluster): Promise<void> {
       'The cluster was reset. The state of Kafka Connect was kept in these topics: {0}.',
       keptTopics.join(', '),
     );
-    return void showNotice('info', message);
+    return void showNotice('info', nameLocalCluster(message, local));
   }
-  showStatus(vscode.l10n.t('The cluster was reset'));
+  showStatus(nameLocalCluster(vscode.l10n.t('The cluster was reset'), local));
 }
 
 async function saveSnapshot(local: LocalCluster, store: SnapshotStore): Promise<void> {
@@ -63,7 +64,7 @@ async function saveSnapshot(local: LocalCluster, store: SnapshotStore): Promise<
   if (name === undefined) return;
   const existing = findSnapshot(snapshots, name);
   if (existing !== undefined) {
-    const question = vscode.l10n.t('Replace snapshot "{0}"?', existing.name);
+    const question = nameLocalCluster(vscode.l10n.t('Replace snapshot "{0}"?', existing.name), local);
     const detail = vscode.l10n.t(
       'The data in the snapshot is replaced with the current data of the cluster.',
     );
@@ -73,7 +74,7 @@ async function saveSnapshot(local: LocalCluster, store: SnapshotStore): Promise<
   // In memory, the held bytes include the unused parts of buffers.
   const minSizeBytes = local.isPersistent && status.kind === 'running' ? status.memory?.heldBytes : undefined;
   await withViewProgress(() => store.save(name, (path) => local.saveSnapshot(path), minSizeBytes));
-  showStatus(vscode.l10n.t('Saved snapshot "{0}"', name.trim()));
+  showStatus(nameLocalCluster(vscode.l10n.t('Saved snapshot "{0}"', name.trim()), local));
 }
 
 async function restoreSnapshot(local: LocalCluster, store: SnapshotStore): Promise<void> {
@@ -82,19 +83,17 @@ async function restoreSnapshot(local: LocalCluster, store: SnapshotStore): Promi
   if (snapshots.length === 0) return void offerFirstSnapshot();
   const snapshot = await pickSnapshot(store, snapshots);
   if (snapshot === undefined) return;
-  const question = vscode.l10n.t('Restore snapshot "{0}"?', snapshot.name);
+  const question = nameLocalCluster(vscode.l10n.t('Restore snapshot "{0}"?', snapshot.name), local);
   const detail = vscode.l10n.t(
     'The current topics, messages, offsets, and schemas are replaced. To keep them, save a snapshot first.',
   );
   if (!(await confirmDeletion(question, detail, vscode.l10n.t('Restore')))) return;
   await withViewProgress(() => local.restoreSnapshot(snapshot.path));
-  void showNotice(
-    'info',
-    vscode.l10n.t(
-      'Restored snapshot "{0}". Restart connected applications, because their offsets and schema IDs belong to the replaced data.',
-      snapshot.name,
-    ),
+  const message = vscode.l10n.t(
+    'Restored snapshot "{0}". Restart connected applications, because their offsets and schema IDs belong to the replaced data.',
+    snapshot.name,
   );
+  void showNotice('info', nameLocalCluster(message, local));
 }
 
 async function offerFirstSnapshot(): Promise<void> {

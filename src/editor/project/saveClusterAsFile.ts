@@ -3,6 +3,8 @@
 import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { formatLimitedList } from '../../base/formatLimitedList.ts';
+import { prefixClusterName } from '../../client/clusterName.ts';
+import type { ClusterProfile } from '../../client/model.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import type { ClusterDescription, DescribedCluster } from '../../services/project/describeAsClusterFile.ts';
 import { mergeDescription } from '../../services/project/mergeDescription.ts';
@@ -20,6 +22,7 @@ export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalC
   const folder = findClusterFileFolder() ?? (await pickFolder());
   if (folder === undefined) return;
   const project = await import('../../services/threads/projectBundle.ts');
+  const { profile } = cluster.service;
   const root = folder.uri.fsPath;
   const toFiles = (saved: ClusterDescription) =>
     new Map([
@@ -29,7 +32,9 @@ export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalC
   let description = await withViewProgress(() => project.describeAsClusterFile(cluster));
   const existing = project.findExistingFiles(root, toFiles(description));
   const choice =
-    existing.length === 0 ? 'replace' : await promptForExistingFiles(existing, formatNotes(description));
+    existing.length === 0
+      ? 'replace'
+      : await promptForExistingFiles(profile, existing, formatNotes(description));
   if (choice === undefined) return;
   if (choice === 'merge') {
     const file = await project.loadCheckedFile(join(root, clusterFilePath), vscode.l10n);
@@ -39,12 +44,13 @@ export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalC
   project.writeProjectFiles(root, toFiles(description), vscode.l10n);
   await showClusterFile(folder);
   const { topics = {}, schemas = {} } = description.content;
-  const summary = vscode.l10n.t(
+  const counts = vscode.l10n.t(
     'Saved {0} (topics: {1}, schemas: {2}). Messages, broker configs, users, and ACLs were not copied.',
     clusterFilePath,
     Object.keys(topics).length,
     Object.keys(schemas).length,
   );
+  const summary = prefixClusterName(counts, profile);
   if (description.notes.length === 0) void showNotice('info', summary);
   else void showNotice('warning', `${summary} ${describeDifferences(description)}`);
   warnOfRegistryLoss(local, folder, description.content);
@@ -74,6 +80,7 @@ async function pickFolder(): Promise<vscode.WorkspaceFolder | undefined> {
 }
 
 async function promptForExistingFiles(
+  profile: ClusterProfile,
   paths: readonly string[],
   omissions: readonly string[],
 ): Promise<'merge' | 'replace' | undefined> {
@@ -91,7 +98,7 @@ async function promptForExistingFiles(
     );
   const choice = await showDialog(
     'warning',
-    vscode.l10n.t('Overwrite the project files?'),
+    prefixClusterName(vscode.l10n.t('Overwrite the project files?'), profile),
     lines.join('\n\n'),
     ...(canMerge ? [merge, replace] : [replace]),
   );

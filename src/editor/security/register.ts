@@ -14,6 +14,7 @@ import {
 import type { KeyStore } from '../../services/clusters/embedded/keyStore.ts';
 import { usesSasl } from '../../services/savedClusters/savedCluster.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
+import { nameLocalCluster } from '../clusters/nameLocalCluster.ts';
 import { clusterSection } from '../clusters/settings.ts';
 import type { Handlers } from '../commands/register.ts';
 import { showTextDocument } from '../common/openEditor.ts';
@@ -74,11 +75,16 @@ function createRestartPrompt(local: LocalCluster, keys: KeyStore): () => Promise
     const message = vscode.l10n.t(
       'The security settings take effect when the Kafka cluster restarts. Its topics and messages are kept.',
     );
-    const choice = await showNotice('info', message, restart);
+    const choice = await showNotice('info', nameLocalCluster(message, local), restart);
     if (choice !== restart) return;
     await local.restartOnSamePorts();
     if (local.status.kind !== 'running') return;
-    showStatus(vscode.l10n.t('Clients now connect with {0}.', local.security.settings.protocol));
+    showStatus(
+      nameLocalCluster(
+        vscode.l10n.t('Clients now connect with {0}.', local.security.settings.protocol),
+        local,
+      ),
+    );
   };
 }
 

@@ -7,6 +7,7 @@ import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
 import { TaskQueue } from '../../base/taskQueue.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
+import { getClusterName } from '../../client/clusterName.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { followTopic } from '../../client/produce/send/sendSettings.ts';
 import { listActions } from '../../services/run/actions.ts';
@@ -91,8 +92,8 @@ export class TestRuns {
   async #confirmCluster(service: ClusterService): Promise<boolean> {
     if (!service.profile.isRemote || this.#confirmedServices.has(service)) return true;
     const { l10n } = vscode;
-    const { name, readOnly } = service.profile;
-    const question = readOnly
+    const name = getClusterName(service.profile);
+    const question = service.profile.readOnly
       ? l10n.t('Run .kafka files on "{0}"? It is read-only, so nothing is published.', name)
       : l10n.t('Run .kafka files on "{0}"? Their messages are published to this cluster.', name);
     if (!(await showDialog('warning', question, undefined, l10n.t('Run file')))) return false;

@@ -36,9 +36,16 @@ export type DecodedPayload = PayloadType &
         /** Single-line JSON in which numbers keep all their digits. */
         readonly json: string;
         readonly reason?: undefined;
+        readonly isRegistryFailure?: undefined;
       }
-    | { readonly json?: undefined; readonly reason: string }
+    | ({ readonly json?: undefined } & DecodingFailure)
   );
+
+export interface DecodingFailure {
+  readonly reason: string;
+  /** Set if a request to the schema registry failed. The data itself may be valid. */
+  readonly isRegistryFailure?: true;
+}
 
 /** The decoded text of each header, by its index. It is undefined for a header that was not decoded. */
 export type DecodedHeaders = readonly (string | undefined)[];

@@ -1,7 +1,7 @@
 /** The arguments, decoding and wording that the message tools share. */
 
 import { englishLocalizer as l10n } from '../../base/localizer.ts';
-import { createTopicDecoder } from '../../client/formats/createTopicDecoder.ts';
+import { createTopicDecoder, fullDetection } from '../../client/formats/createTopicDecoder.ts';
 import { compressionChoices } from '../../client/produce/send/batchCompression.ts';
 import { partitionerChoices } from '../../client/produce/send/sendSettings.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
@@ -45,6 +45,8 @@ export async function loadDecoders(
     problems: teamChoices.problems,
     createDecoder: (topic: string) =>
       createTopicDecoder(topic, { registry, teamChoices, override, detects: true, l10n }),
+    createFilterDecoder: (topic: string) =>
+      createTopicDecoder(topic, { registry, teamChoices, override, ...fullDetection, l10n }),
   };
 }
 

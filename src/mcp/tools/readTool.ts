@@ -4,6 +4,7 @@ import { explainRemoval } from '../../client/consume/findRemoval.ts';
 import { describeBlocked, planRead } from '../../client/consume/readPlan.ts';
 import { parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { BoundedRange } from '../../client/consume/readRanges.ts';
+import { withoutGuesses } from '../../client/formats/withoutGuesses.ts';
 import { MessageSelection } from '../../client/search/messageSelection.ts';
 import { type Page, readPage } from '../../client/search/readPage.ts';
 import { countOffsets } from '../../client/search/scanState.ts';
@@ -69,13 +70,13 @@ export const readTool = defineTool({
     const to = parseReadPosition(args.to ?? 'latest', 'to', Date.now());
     if (to.kind === 'newest' || to.kind === 'earliest') throw new Error('to must be an offset or a time.');
     const cluster = await clusters.get(args.cluster);
-    const { createDecoder, problems } = await loadDecoders(cluster, root, args);
+    const { createFilterDecoder, problems } = await loadDecoders(cluster, root, args);
     const partitions = partition === undefined ? undefined : new Set([partition]);
     const plan = await planRead(cluster.service, { topics: [topic], from, to, partitions });
     const { ranges, leaderless } = plan;
     const query = { from, to, tests, where: filter, search, isMultiTopic: false, max: Infinity };
     const selection = new MessageSelection(query);
-    const decoder = createDecoder(topic);
+    const decoder = createFilterDecoder(topic);
     const preview = (record: StoredRecord) => previewRecord(record, limit);
     const isBackward = args.from === undefined;
     const addHistories = createPageLookup(cluster.service, { ...args, isBackward });
@@ -88,7 +89,8 @@ export const readTool = defineTool({
       maxMessages: limit,
       maxSize: maxPageBytes,
       measure: (record) => Buffer.byteLength(JSON.stringify(preview(record))),
-      select: async (batch) => addHistories(selection.select(await decoder.decode(batch))),
+      select: async (batch) =>
+        addHistories(selection.select(await decoder.decode(batch)).map(withStoredEnvelope)),
       signal: AbortSignal.any([signal, timeout]),
     });
     const { records, scannedCount, remaining } = page;
@@ -123,6 +125,11 @@ function compileTests(filter: string | undefined, search = ''): readonly RecordT
   const compiled = compileFilter({ text: search, mode: 'text', matchCase: false });
   if ('test' in compiled && compiled.test !== undefined) tests.push(compiled.test);
   return tests;
+}
+
+/** The converted decimals and dates of Kafka Connect could not be edited and published. */
+function withStoredEnvelope(record: StoredRecord): StoredRecord {
+  return withoutGuesses(record, (_, format) => format !== 'connect-json');
 }
 
 function describeNoMatch({ scannedCount, remaining }: Page): string {

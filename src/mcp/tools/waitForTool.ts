@@ -95,8 +95,8 @@ async function waitForMessage(topic: string, args: Arguments, cluster: ClusterHa
   const { service } = cluster;
   const withinMs = args.timeoutSeconds * 1000;
   const matchCounter = new MatchCounter(parseFilter(args.filter), { count: undefined, withinMs });
-  const { createDecoder, problems } = await loadDecoders(cluster, context.root, args);
-  const decoder = createDecoder(topic);
+  const { createFilterDecoder, problems } = await loadDecoders(cluster, context.root, args);
+  const decoder = createFilterDecoder(topic);
   const { starts, from } = await findStarts(service, topic, args.from);
   const signal = AbortSignal.any([context.signal, AbortSignal.timeout(Math.ceil(withinMs) + graceMs)]);
   const decode = decoder.decode.bind(decoder);

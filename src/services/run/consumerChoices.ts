@@ -15,6 +15,7 @@ import {
   originToChoice,
   type RecordField,
   type SchemaChoice,
+  withChosenMessage,
 } from '../../client/schemas/topicChoices.ts';
 import { plainText } from '../../formats/kafkaFile/formats.ts';
 import type { ConsumerPlan } from '../../formats/kafkaFile/plan.ts';
@@ -53,7 +54,7 @@ function consumerSchemaChoices(
       blockChoice === undefined
         ? teamChoice
         : { ...blockChoice, protoPaths: teamChoices.protoPaths, ...(root && { root }) };
-    return format.message === undefined ? choice : { ...choice, message: format.message };
+    return format.message === undefined ? choice : withChosenMessage(choice, format.message);
   };
   return { key: choose('key'), value: choose('value') };
 }

@@ -1,6 +1,6 @@
 /** Finds the cluster that completion and hover query for a block. */
 import type { ClusterProfile } from '../../client/model.ts';
-import { matchesCluster } from './preconditions.ts';
+import { findClusters } from './preconditions.ts';
 
 export type ClusterRef = Pick<ClusterProfile, 'id' | 'name'>;
 
@@ -13,7 +13,7 @@ export interface BlockCluster {
 
 /**
  * @param name the ID or name in the block, or else the ID of the selected cluster
- * @param connected the cluster of the open connection. It takes precedence over others with the same name.
+ * @param connected the cluster of the open connection.
  */
 export function findBlockCluster(
   name: string,
@@ -21,8 +21,9 @@ export function findBlockCluster(
   connected: ClusterRef | undefined,
   isTrusted: boolean,
 ): BlockCluster {
-  const candidates = connected === undefined ? choices.all : [connected, ...choices.all];
-  const cluster = candidates.find((candidate) => matchesCluster(name, candidate)) ?? { id: name, name };
+  const others = choices.all.filter(({ id }) => id !== connected?.id);
+  const [match, duplicate] = findClusters(name, connected === undefined ? others : [connected, ...others]);
+  const cluster = match !== undefined && duplicate === undefined ? match : { id: name, name };
   return {
     cluster,
     isSelected: cluster === connected || cluster.id === choices.selected,

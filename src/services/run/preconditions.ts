@@ -4,15 +4,22 @@ import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterProfile, TopicInfo } from '../../client/model.ts';
 
 /**
- * Returns an error message if `-- @cluster:` names a cluster other than the selected one. This keeps test
- * messages out of production, and production messages out of test clusters.
+ * Returns an error message if `-- @cluster:` names a cluster other than the selected one, or several. This
+ * keeps test messages out of production, and production messages out of test clusters.
  */
 export function checkClusterGuard(
   cluster: string | undefined,
   profile: ClusterProfile,
   l10n: Localizer,
 ): string | undefined {
-  if (!cluster || matchesCluster(cluster, profile)) return undefined;
+  if (!cluster) return undefined;
+  const matches = findClusters(cluster, [profile, ...(profile.listOtherClusters?.() ?? [])]);
+  if (matches.length === 1 && matches[0] === profile) return undefined;
+  if (findClusters(cluster, [profile]).length > 0)
+    return l10n.t(
+      'This block is for cluster "{0}", but several clusters have that name. Rename one of them with Edit Cluster.',
+      cluster,
+    );
   return l10n.t(
     'This block is for cluster "{0}", but "{1}" is selected. Switch to "{0}" to run it.',
     cluster,
@@ -20,9 +27,14 @@ export function checkClusterGuard(
   );
 }
 
-/** Returns true if the text is the cluster's ID or name, in any case. */
-export function matchesCluster(text: string, { id, name }: Pick<ClusterProfile, 'id' | 'name'>): boolean {
-  return [id.toLowerCase(), name.toLowerCase()].includes(text.toLowerCase());
+/** Returns the cluster with this ID, or else all clusters with this name. The case does not matter. */
+export function findClusters<Cluster extends Pick<ClusterProfile, 'id' | 'name'>>(
+  text: string,
+  clusters: readonly Cluster[],
+): readonly Cluster[] {
+  const matches = (value: string): boolean => value.toLowerCase() === text.toLowerCase();
+  const withId = clusters.find(({ id }) => matches(id));
+  return withId === undefined ? clusters.filter(({ name }) => matches(name)) : [withId];
 }
 
 /**

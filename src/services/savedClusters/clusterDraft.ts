@@ -13,6 +13,8 @@ export interface ClusterDraft {
   readonly secrets: SecretChanges;
   /** The secrets that are already stored. */
   readonly stored: ReadonlySet<SecretField>;
+  /** Returns true if the cluster cannot get this name, because it identifies another one. */
+  readonly isNameTaken?: (name: string) => boolean;
 }
 
 /** Returns true if the secret will exist after the draft is saved. */

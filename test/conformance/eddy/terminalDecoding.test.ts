@@ -65,16 +65,16 @@ describe('decoding with the CLI', () => {
     assert.match(await read('connect-json', 'value.payload == "1970-02-01"'), /"payload":"1970-02-01"/);
   });
 
-  it('reports the gzip and binary values that a piped search has not decoded', async () => {
+  it('unpacks gzip for a piped search, and reports the values that --raw has not decoded', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const values = [Buffer.from('c19e05f377', 'hex'), gzipSync('to Bergen '.repeat(9))];
     await client.produce(values.map((value) => ({ topic, value })));
     const search = ['read', topic, '--search', 'bergen'];
-    const [plain, unpacked] = await Promise.all([run(search), run([...search, '--value-format', 'gzip'])]);
+    const [plain, unpacked] = await Promise.all([run([...search, '--raw']), run(search)]);
     assert.deepEqual([plain.code, plain.stdout], [0, '']);
     assert.match(plain.stderr, /1 message .* Add --value-format gzip\.\n.*Some values are binary/);
-    assert.match(unpacked.stdout, /to Bergen/);
+    assert.match(unpacked.stdout, /^.*\t0x 1f 8b .*\n$/);
   });
 
   it('prints the stored bytes of a gzip value for a script that selects the format auto', async () => {

@@ -49,6 +49,8 @@ describe('reading on the command line', () => {
     await second.send({ topic, messages: [{ value: 'second' }] });
     const marked = await run([...read, '--uncommitted']);
     assert.match(marked.stdout, /"inside".*"transaction":"aborted"}\n.*"second".*"transaction":"open"}\n$/);
+    const csv = await run(['read', topic, '--format', 'csv', '--uncommitted']);
+    assert.match(csv.stdout, /,size,transaction\r\n.*,aborted\r\n.*,open\r\n$/);
     await second.abort();
   });
 

@@ -119,12 +119,12 @@ describe('several topics in the terminal', () => {
     assert.deepEqual(await readTimes(orders, '--latest-per-key', '--search', 'NEW'), [[undefined, 10]]);
   });
 
-  it('uses the last of repeated filters, and warns about each', async () => {
-    const filters =
-      '--where false --where true --search NEW --search CONFIRMED --partition 9 --partition 0-2';
-    const result = await run(['read', orders, ...filters.split(' ')]);
-    assert.equal(outputLines(result).length, 1);
-    assert.deepEqual(result.stderr.match(/\w+(?= is repeated)/g), ['where', 'search', 'partition']);
+  it('applies all repeated filters', async () => {
+    const count = async (filters: string) =>
+      outputLines(await run(['read', orders, ...filters.split(' ')])).length;
+    assert.equal(await count('--where true --where true --search CONF --search FIRMED'), 1);
+    assert.equal(await count('--where false --where true'), 0);
+    assert.equal(await count('--search NEW --search CONFIRMED'), 0);
   });
 
   it('prints a group ID with a line break on one line', async () => {

@@ -24,6 +24,8 @@ export interface EvaluationFailure {
   readonly parts: readonly TypedOperand[];
   /** The whole expression with a correction. */
   readonly suggestion?: string;
+  /** See `DecodingFailure.isRegistryFailure`. */
+  readonly isRegistryFailure?: true;
   /** Set if no format or schema applied to binary data. */
   readonly undecoded?: { readonly side: RecordSide; readonly compression?: PayloadCompression };
 }

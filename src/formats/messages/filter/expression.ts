@@ -12,7 +12,7 @@ import { type EvaluationFailure, explainEvaluationError, nonBooleanFailure } fro
 import { arithmetic } from './exactNumbers.ts';
 import { type CelNode, childNodes, inexactNumberError, rewriteAst } from './expressionTree.ts';
 import type { FilterCorrection, FilterError, RecordTest } from './filter.ts';
-import { findUnsearchedPart } from './findUnsearchedPart.ts';
+import { findUnknownSchema, findUnsearchedPart } from './findUnsearchedPart.ts';
 import {
   EveryHeader,
   everyHeader,
@@ -21,6 +21,7 @@ import {
   keyAsNumber,
   RecordFields,
   valueAsArgument,
+  valueToMeasure,
 } from './recordFields.ts';
 import { suggestTimestampCall } from './timestampFunction.ts';
 
@@ -147,10 +148,12 @@ function createRecordTest(text: string, evaluate: (record: StoredRecord) => unkn
 function reportUnsearchedParts(text: string, test: RecordTest): RecordTest {
   const root = parseExpression(text);
   const sides = (['value', 'key'] as const).filter((side) => readsContent(root, side));
+  const readsSchema = readsContent(root, 'schema');
   return (record) => {
     const result = test(record);
     if (result === true) return true;
-    return findUnsearchedPart(record, sides) ?? result;
+    const unknownSchema = readsSchema ? findUnknownSchema(record) : undefined;
+    return findUnsearchedPart(record, sides) ?? unknownSchema ?? result;
   };
 }
 
@@ -192,6 +195,7 @@ function createEnvironment(): Environment {
     .registerVariable(keyAsNumber, 'dyn')
     .registerVariable('value', 'dyn')
     .registerVariable(valueAsArgument, 'dyn')
+    .registerVariable(valueToMeasure, 'dyn')
     .registerVariable('schema', 'dyn')
     .registerVariable('headers', 'map')
     .registerVariable(headersAsNumbers, 'map')

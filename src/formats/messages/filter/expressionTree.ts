@@ -15,7 +15,14 @@
 import type { StoredTimes } from '../formats/findStoredTimes.ts';
 import { isInexact, unquoteNumbers } from '../json/json.ts';
 import { CorrectableError, WrongTypeError } from './evaluationFailure.ts';
-import { everyHeader, headersAsNumbers, keyAsJson, keyAsNumber, valueAsArgument } from './recordFields.ts';
+import {
+  everyHeader,
+  headersAsNumbers,
+  keyAsJson,
+  keyAsNumber,
+  valueAsArgument,
+  valueToMeasure,
+} from './recordFields.ts';
 import { checkConstantTime, createTimestampFunction, suggestTimestampCall } from './timestampFunction.ts';
 
 /** An AST node of the CEL library. `meta` and `handle` are library internals that evaluate the node. */
@@ -74,7 +81,7 @@ export function rewriteAst(
   if (!variables.includes('value')) {
     useValueAsArgument(node);
   }
-  if (op === 'id' && (args === 'value' || args === valueAsArgument || args === keyAsJson)) {
+  if (op === 'id' && ['value', valueAsArgument, valueToMeasure, keyAsJson].includes(String(args))) {
     node.setMeta('evaluate', isAccessTarget ? readVariable : requireExact(readVariable));
   } else if (op === '.' || op === '[]') {
     const [owner, ...others] = childNodes(args);
@@ -229,7 +236,8 @@ function useValueAsArgument({ op, args }: CelNode): void {
   if (op !== 'call' && op !== 'rcall') return;
   const [name] = args as readonly [string];
   if (structureFunctions.includes(name)) return;
-  for (const operand of childNodes(args)) rename(operand, 'value', valueAsArgument);
+  const variable = name === 'size' ? valueToMeasure : valueAsArgument;
+  for (const operand of childNodes(args)) rename(operand, 'value', variable);
 }
 
 /** Returns true if the node is statically a number, boolean, null, list or map. */

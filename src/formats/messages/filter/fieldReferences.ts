@@ -13,6 +13,8 @@ export interface FieldReference {
 export interface FieldReferences {
   /** The references with at least one field name. */
   readonly named: readonly FieldReference[];
+  /** The references whose presence is tested, with `has()` or with `"name" in headers`. */
+  readonly guarded: readonly FieldReference[];
   /** The references that are compared or computed with a number. */
   readonly numeric: readonly FieldReference[];
 }
@@ -25,12 +27,16 @@ const numericOperators: readonly string[] = ['==', '!=', '<', '<=', '>', '>=', '
 /** @throws if the expression cannot be parsed */
 export function findFieldReferences(expression: string): FieldReferences {
   const named: FieldReference[] = [];
+  const guarded: FieldReference[] = [];
   const numeric: FieldReference[] = [];
   const visit = (node: CelNode, scope: Scope): void => {
     const children = childNodes(node.args);
     const reference = resolve(node, scope) ?? resolveHeaderLookup(node, scope);
     // The parents of a path are visited too, so each name is the last step of one reference.
     if (node.op !== 'id' && typeof reference?.steps.at(-1) === 'string') named.push(reference);
+    if (node.op === 'in' && reference !== undefined) guarded.push(reference);
+    if (node.op === 'call' && Array.isArray(node.args) && node.args[0] === 'has')
+      guarded.push(...children.flatMap((child) => resolve(child, scope) ?? []));
     if (numericOperators.includes(node.op) && children.some(isNumber)) {
       numeric.push(...children.flatMap((child) => resolve(child, scope) ?? []));
     }
@@ -44,7 +50,7 @@ export function findFieldReferences(expression: string): FieldReferences {
     }
   };
   visit(parseExpression(expression), new Map(roots.map((root) => [root, { root, steps: [] }])));
-  return { named, numeric };
+  return { named, guarded, numeric };
 }
 
 function resolve({ op, args }: CelNode, scope: Scope): FieldReference | undefined {

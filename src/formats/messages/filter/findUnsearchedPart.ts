@@ -2,6 +2,7 @@
 
 import type { RecordSide } from '../../schema/wire.ts';
 import { isReadableText, startsLikeBinary } from '../bytes.ts';
+import type { DecodedPayload } from '../decoded.ts';
 import { detectCompression } from '../formats/detectCompression.ts';
 import type { StoredRecord } from '../message.ts';
 import type { EvaluationFailure } from './evaluationFailure.ts';
@@ -14,8 +15,7 @@ export function findUnsearchedPart(
   sides: readonly RecordSide[],
 ): EvaluationFailure | undefined {
   for (const side of sides) {
-    const reason = findDecodingProblem(record, side);
-    if (reason !== undefined) return { reason, parts: [] };
+    if (findDecodingProblem(record, side) !== undefined) return toFailure(record.decoded?.[side]);
     const bytes = record[side];
     if (bytes === null || record.decoded?.[side]?.json !== undefined) continue;
     const compression = detectCompression(bytes);
@@ -28,6 +28,13 @@ export function findUnsearchedPart(
       return { reason: `${side} > ${maxJsonBytes / 1024 / 1024} MB`, parts: [] };
   }
   return undefined;
+}
+
+/** Reports a value whose schema could not be loaded, so that the variable `schema` is unknown. */
+export function findUnknownSchema({ decoded }: StoredRecord): EvaluationFailure | undefined {
+  return decoded?.value?.schema === undefined && decoded?.value?.format === undefined
+    ? toFailure(decoded?.value)
+    : undefined;
 }
 
 /** Reports a value in an unknown format. Its bytes hide its numbers, and all its text if it is encrypted. */
@@ -46,4 +53,10 @@ export function findDecodingProblem(record: StoredRecord, side: RecordSide): str
   const bytes = record[side];
   if (reason === undefined || bytes === null || isReadableText(bytes)) return undefined;
   return side === 'key' && readNumericKey(record) !== undefined ? undefined : reason;
+}
+
+function toFailure(payload: DecodedPayload | undefined): EvaluationFailure | undefined {
+  if (payload?.reason === undefined) return undefined;
+  const { reason, isRegistryFailure } = payload;
+  return isRegistryFailure ? { reason, parts: [], isRegistryFailure } : { reason, parts: [] };
 }

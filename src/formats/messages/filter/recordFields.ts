@@ -2,6 +2,7 @@
  * The message fields that expressions can use. They are computed lazily, because most expressions need no
  * JSON parsing.
  */
+import type { RecordSide } from '../../schema/wire.ts';
 import { decodeUtf8 } from '../bytes.ts';
 import { type DecodedPayload, headerText, schemaFields } from '../decoded.ts';
 import { findStoredTimes, type StoredTimes } from '../formats/findStoredTimes.ts';
@@ -22,6 +23,7 @@ const jsonStart = /^\s*(?:[[{"\d-]|true|false)/;
 export const keyAsJson = 'key as JSON';
 export const keyAsNumber = 'key as number';
 export const valueAsArgument = 'value as argument';
+export const valueToMeasure = 'value to measure';
 export const headersAsNumbers = 'headers as numbers';
 export const everyHeader = 'every header';
 
@@ -40,14 +42,19 @@ export class EveryHeader {
   }
 }
 
+export interface FilteredRecord extends StoredRecord {
+  /** The sides whose compressed bytes were replaced with their content. Text functions read it as text. */
+  readonly unpackedSides?: readonly RecordSide[];
+}
+
 export class RecordFields {
   /** If true, JSON integers keep all their digits. This is slower, and few expressions need it. */
   readonly isExact: boolean;
-  readonly #record: StoredRecord;
+  readonly #record: FilteredRecord;
   #value: unknown;
   #storedTimes: StoredTimes | undefined;
 
-  constructor(record: StoredRecord, isExact = false) {
+  constructor(record: FilteredRecord, isExact = false) {
     this.#record = record;
     this.isExact = isExact;
   }
@@ -73,10 +80,18 @@ export class RecordFields {
     return this.#value;
   }
 
-  get [valueAsArgument](): unknown {
+  get [valueToMeasure](): unknown {
     const { value, decoded } = this.#record;
     if (value === null || decoded?.value?.json !== undefined) return this.value;
     return value.length > maxParsedArgumentBytes ? decodeUtf8(value) : this.value;
+  }
+
+  get [valueAsArgument](): unknown {
+    const { value, decoded, unpackedSides } = this.#record;
+    const argument = this[valueToMeasure];
+    const isUnpacked =
+      value !== null && unpackedSides?.includes('value') && decoded?.value?.json === undefined;
+    return isUnpacked && typeof argument !== 'string' ? decodeUtf8(value) : argument;
   }
 
   /** The schema of the value. */

@@ -2,6 +2,7 @@
 import { toKafkaError } from '../../../client/errors.ts';
 import type { PartitionOffset } from '../../../client/model.ts';
 import { hasExpectation, readExpectation } from '../../../formats/kafkaFile/expectation.ts';
+import { plainText } from '../../../formats/kafkaFile/formats.ts';
 import { type ConsumerPlan, planConsumer } from '../../../formats/kafkaFile/plan.ts';
 import {
   type ConsumerBlock,
@@ -68,7 +69,8 @@ export async function checkExpectation(
   const conditions = expectation.expressions.flatMap((expression) =>
     unwrap(readConditions(expression, scope)),
   );
-  const matchCounter = new MatchCounter(conditions, expectation);
+  const readsValuesAsText = plan.valueFormat.name === 'string' && plan.valueFormat !== plainText;
+  const matchCounter = new MatchCounter(conditions, { ...expectation, readsValuesAsText });
   try {
     const starts = [
       ...(await resolveStartOffsets(plan, startOffsets, context)),

@@ -1,15 +1,14 @@
 /** Finds and unpacks the compressed keys and values that the conditions of an expectation read. */
 import { isUtf8 } from 'node:buffer';
 import { unpackPayload } from '../../../client/formats/unpackPayload.ts';
-import { decodeUtf8, startsLikeBinary } from '../../../formats/messages/bytes.ts';
+import { startsLikeBinary } from '../../../formats/messages/bytes.ts';
 import type { ExpressionCondition } from '../../../formats/messages/filter/conditions.ts';
+import type { FilteredRecord } from '../../../formats/messages/filter/recordFields.ts';
 import { detectCompression } from '../../../formats/messages/formats/detectCompression.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
 
-export interface UnpackedRecord extends StoredRecord {
-  /** The sides whose stored bytes were replaced with their content. */
-  readonly unpackedSides?: readonly RecordSide[];
+export interface UnpackedRecord extends FilteredRecord {
   /** The record before it was unpacked. */
   readonly packed?: StoredRecord;
 }
@@ -50,14 +49,6 @@ export function findBinarySide(record: UnpackedRecord, fields: readonly string[]
     if (!fields.some((field) => field.startsWith(`${side}.`))) return false;
     return startsLikeBinary(bytes) || !isUtf8(bytes);
   });
-}
-
-/** Returns a record whose unpacked value is not parsed as JSON, or undefined if it has no such text. */
-export function withValueAsText(record: UnpackedRecord): StoredRecord | undefined {
-  const { value, decoded, unpackedSides } = record;
-  if (value === null || !unpackedSides?.includes('value') || decoded?.value !== undefined) return undefined;
-  if (!isUtf8(value) || detectCompression(value) !== undefined) return undefined;
-  return { ...record, decoded: { ...decoded, value: { json: JSON.stringify(decodeUtf8(value)) } } };
 }
 
 /**

@@ -6,7 +6,6 @@ import { type ExpressionCondition, formatFieldValue } from '../../../formats/mes
 import { describeFilterWarning } from '../../../formats/messages/filter/describeFilterWarning.ts';
 import type { FilterWarning } from '../../../formats/messages/filter/evaluationFailure.ts';
 import { FilterWarningCollector } from '../../../formats/messages/filter/filterWarnings.ts';
-import { findOpaqueValue } from '../../../formats/messages/filter/findUnsearchedPart.ts';
 import { ignoreTypes, type LazyWarnings } from '../../../formats/messages/filter/mismatch/ignoreTypes.ts';
 import { maxJsonBytes } from '../../../formats/messages/filter/recordFields.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
@@ -17,10 +16,19 @@ import {
   testsGzipSignature,
   testsSize,
   type UnpackedRecord,
-  withValueAsText,
 } from './compressedSides.ts';
+import { findMisspeltField, hasBinaryValue } from './findBlindSpots.ts';
 
-type ExpectedCount = Pick<Expectation, 'count' | 'withinMs'>;
+interface ExpectedCount extends Pick<Expectation, 'count' | 'withinMs'> {
+  /** True if the block states `value-format: string`, so that the conditions are meant for the raw text. */
+  readonly readsValuesAsText?: boolean;
+}
+
+interface FailureDescription {
+  readonly sentence: string;
+  readonly title: string;
+  readonly record: StoredRecord | undefined;
+}
 
 const maxTypeWarnings = 10;
 
@@ -33,10 +41,11 @@ export class MatchCounter {
   #matchCount = 0;
   #undeterminedCount = 0;
   /**
-   * The number of messages that only an undecoded binary value keeps from matching. They cause a warning and
-   * not a failure, because a condition can be meant for the raw bytes, or for the topic's other messages.
+   * The number of messages that only an undecoded binary value keeps from matching. If matches are expected,
+   * they only cause a warning: the matches show that the conditions are meant for the topic's other messages.
    */
   #opaqueCount = 0;
+  #firstOpaque: StoredRecord | undefined;
   /**
    * The number of compressed messages that may or may not match. They only cause a warning, if the count is
    * positive: its matches show that the conditions are meant for the topic's other messages.
@@ -83,11 +92,9 @@ export class MatchCounter {
     if (this.#mayMeanStoredBytes(record, results)) this.#packedMatchCount += 1;
     if (!results.includes(false)) {
       this.#addUndetermined(record, results);
-    } else if (findOpaqueValue(record) !== undefined) {
-      const mayMatch = this.#conditions.every(
-        ({ sides }, index) => sides.includes('value') || results[index] !== false,
-      );
-      if (mayMatch) this.#opaqueCount += 1;
+    } else if (this.#mayMatchAfterDecoding(record, results)) {
+      this.#opaqueCount += 1;
+      this.#firstOpaque ??= record;
     }
     // The first condition breaks ties, because it usually identifies the intended message.
     const score = results.filter((result) => result === true).length + (results[0] === true ? 0.5 : 0);
@@ -109,7 +116,7 @@ export class MatchCounter {
     const { count } = this.#expected;
     return count === undefined
       ? this.#matchCount > 0
-      : this.#matchCount === count && this.#firstUndetermined === undefined;
+      : this.#matchCount === count && this.#firstUndetermined === undefined && !this.#isBlind;
   }
 
   /**
@@ -188,6 +195,46 @@ export class MatchCounter {
     return texts;
   }
 
+  /** True if no match is expected, but the conditions could not have found one. */
+  get #isBlind(): boolean {
+    return this.#expected.count === 0 && (this.#firstOpaque ?? this.#findUnreadablePart()) !== undefined;
+  }
+
+  /** Returns a misspelt field, or a binary key or header that a condition reads as a number or as JSON. */
+  #findUnreadablePart(): { readonly part: string; readonly isMisspelt: boolean } | undefined {
+    const { warnings } = this.#warningCollector;
+    const field = findMisspeltField(this.#conditions, warnings);
+    if (field !== undefined) return { part: field, isMisspelt: true };
+    const binary = warnings.find((warning) => warning.kind === 'binary' && warning.side !== 'value');
+    return binary && { part: binary.part, isMisspelt: false };
+  }
+
+  #mayMatchAfterDecoding(record: StoredRecord, results: readonly (boolean | string)[]): boolean {
+    if (this.#expected.readsValuesAsText) return false;
+    const isExcluded = this.#conditions.some(
+      ({ sides }, index) => results[index] === false && !sides.includes('value'),
+    );
+    return !isExcluded && hasBinaryValue(record);
+  }
+
+  #describeBlindSpot(l10n: Localizer): FailureDescription {
+    const unreadable = this.#findUnreadablePart();
+    const title = l10n.t('Nearest message:');
+    const record = this.#firstOpaque ?? this.#closestMismatch?.record;
+    if (unreadable?.isMisspelt) {
+      const sentence = l10n.t(
+        'The condition cannot match, because {0} looks misspelt. Correct it, or test it with has() if it is optional.',
+        unreadable.part,
+      );
+      return { sentence, title, record };
+    }
+    const sentence = l10n.t(
+      'The count is unknown because {0} is binary data. Select its format or schema.',
+      unreadable?.part ?? 'value',
+    );
+    return { sentence, title, record };
+  }
+
   #describeUncounted(warnings: readonly FilterWarning[], l10n: Localizer): readonly string[] {
     if (this.isDecided) return [];
     const notes: string[] = [];
@@ -236,7 +283,7 @@ export class MatchCounter {
     return results;
   }
 
-  #describeFailure(l10n: Localizer): { sentence: string; title: string; record: StoredRecord | undefined } {
+  #describeFailure(l10n: Localizer): FailureDescription {
     const { count, withinMs } = this.#expected;
     const closestMismatch = { title: l10n.t('Nearest message:'), record: this.#closestMismatch?.record };
     if (count === undefined)
@@ -266,6 +313,7 @@ export class MatchCounter {
       };
     }
     if (this.#matchCount === count) {
+      if (this.#firstUndetermined === undefined) return this.#describeBlindSpot(l10n);
       return {
         title,
         record: this.#firstUndetermined,
@@ -305,10 +353,7 @@ function evaluate(condition: ExpressionCondition, record: UnpackedRecord): boole
     const side = findBinarySide(record, fields);
     return side === undefined ? false : `the unpacked ${side} is binary, and has no format or schema`;
   }
-  // Scripts that were written for the stored bytes treat the value as text, as in `value.contains("x")`.
-  const textRecord = readsValueField ? undefined : withValueAsText(record);
-  const textResult = textRecord && test(textRecord);
-  return typeof textResult === 'boolean' ? textResult : result.reason;
+  return result.reason;
 }
 
 function explainMismatch(

@@ -2,7 +2,7 @@
 
 import type { Localizer } from '../../../base/localizer.ts';
 import { formatNameList } from '../../../client/actionResult.ts';
-import { describeClusterResult } from '../../../client/clusterName.ts';
+import { describeClusterResult, prefixClusterName } from '../../../client/clusterName.ts';
 import { isGroupInUse } from '../../../client/groups/changeEmptyGroup.ts';
 import {
   deleteStoppedGroups,
@@ -186,7 +186,7 @@ async function pickOwnGroups(
   const title = profile.isRemote
     ? host.l10n.t('Select the groups to delete. Some may belong to other teams.')
     : host.l10n.t('Select the groups to delete');
-  return (await host.pickMany(items, { title })) ?? [];
+  return (await host.pickMany(items, { title: prefixClusterName(title, profile) })) ?? [];
 }
 
 /** Returns the committed offset, or the start offset for a share group. */

@@ -1,6 +1,8 @@
 /** Writes records as JSON or CSV in chunks, so that the whole output is never in memory. */
+
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { tryParseJson } from '../../../base/tryParseJson.ts';
+import { withoutGuesses } from '../../../client/formats/withoutGuesses.ts';
 import { decodeLosslessText } from '../../../formats/messages/bytes.ts';
 import {
   csvHeader,
@@ -96,15 +98,6 @@ export class ExportWriter {
   async end(): Promise<void> {
     await this.#target.write(this.#chunk + this.#layout.foot);
   }
-}
-
-/** Scripts read exports, so only the formats that the user chose for keys and values change them. */
-function withoutGuesses(record: StoredRecord): StoredRecord {
-  if (record.decoded === undefined) return record;
-  const [key, value] = [record.decoded.key, record.decoded.value].map((side) =>
-    side?.isDetected ? undefined : side,
-  );
-  return { ...record, decoded: { key, value } };
 }
 
 interface Layout {

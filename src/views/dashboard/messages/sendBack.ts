@@ -6,6 +6,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Completeness } from '../../../base/completeness.ts';
 import type { Localizer } from '../../../base/localizer.ts';
+import { getClusterName } from '../../../client/clusterName.ts';
 import { toRedeliveryMessage } from '../../../formats/messages/deadLetters/deadLetter.ts';
 import { listFailureHeaders } from '../../../formats/messages/deadLetters/readFailure.ts';
 import type { MessageToSend, StoredRecord } from '../../../formats/messages/message.ts';
@@ -105,7 +106,7 @@ export async function sendBack(
   const routes = groupByOriginalTopic(recordsToSend, findTarget, fallbackTopic);
   const existingRoutes = routes.filter(({ topic }) => topics.includes(topic));
   const confirmation = await dialogs.confirmSendBack({
-    cluster: service.profile.name,
+    cluster: getClusterName(service.profile),
     routes: existingRoutes.map(toRoute),
     missing: routes.filter((route) => !existingRoutes.includes(route)).map(toRoute),
     completeness: cluster.completeness,

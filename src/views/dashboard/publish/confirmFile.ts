@@ -1,4 +1,6 @@
 /** The preview of a file: its format, its first messages and its warnings. */
+
+import { getClusterName } from '../../../client/clusterName.ts';
 import { formatPreviewRows, maxPreviewRows } from '../../../client/produce/input/fileMessages.ts';
 import type { MessageFile } from '../../../client/produce/input/messageFile.ts';
 import type { FileSettings, FileSummary, FileTarget } from './checkFile.ts';
@@ -28,11 +30,20 @@ export async function confirmFile(
   choices.set(l10n.t('Options…'), 'options');
   let question =
     messageCount === 1
-      ? l10n.t('Publish 1 message to {0} on {1}?', topic, service.profile.name)
-      : l10n.t('Publish {0} messages to {1} on {2}?', l10n.count(messageCount), topic, service.profile.name);
+      ? l10n.t('Publish 1 message to {0} on {1}?', topic, getClusterName(service.profile))
+      : l10n.t(
+          'Publish {0} messages to {1} on {2}?',
+          l10n.count(messageCount),
+          topic,
+          getClusterName(service.profile),
+        );
   const summary = [...describeFileOptions({ host, options, format, partitionCount })];
   if (!isComplete) {
-    question = l10n.t('Publish all messages of the file to {0} on {1}?', topic, service.profile.name);
+    question = l10n.t(
+      'Publish all messages of the file to {0} on {1}?',
+      topic,
+      getClusterName(service.profile),
+    );
     summary.push(
       l10n.t('Messages checked: {0}. Eddy checks the rest before it sends any.', l10n.count(messageCount)),
     );

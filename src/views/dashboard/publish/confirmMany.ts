@@ -1,4 +1,6 @@
 /** Confirms that many messages are published to a remote cluster. A file has its own preview instead. */
+
+import { getClusterName } from '../../../client/clusterName.ts';
 import type { ClusterProfile } from '../../../client/model.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 
@@ -22,8 +24,8 @@ export async function confirmMany(
   if (topics.has(topic)) return true;
   const { l10n } = host;
   const message = Number.isFinite(count)
-    ? l10n.t('Publish {0} messages to {1} on {2}?', l10n.count(count), topic, profile.name)
-    : l10n.t('Publish repeatedly to {0} on {1}?', topic, profile.name);
+    ? l10n.t('Publish {0} messages to {1} on {2}?', l10n.count(count), topic, getClusterName(profile))
+    : l10n.t('Publish repeatedly to {0} on {1}?', topic, getClusterName(profile));
   const detail = l10n.t('Eddy does not ask again for this topic until you reconnect.');
   const action = await host.confirm({ severity: 'warning', message, detail, actions: [l10n.t('Publish')] });
   if (action === undefined) return false;

@@ -1,6 +1,7 @@
 /** Warns before publishing messages that differ from the recent messages of their topic. */
 
 import type { Localizer } from '../../../base/localizer.ts';
+import { prefixClusterName } from '../../../client/clusterName.ts';
 import { loadEncoder } from '../../../client/schemas/encoder.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';
 import type { ShapeWarning } from '../../../formats/messages/shape/compareShape.ts';
@@ -52,7 +53,7 @@ export async function confirmShape(
   const detail = warnings.map((warning) => describeWarning(warning, fixed !== undefined, l10n)).join('\n\n');
   const label = await host.confirm({
     severity: 'warning',
-    message: heading,
+    message: prefixClusterName(heading, source.service.profile),
     detail,
     actions: [...choices.keys()],
   });

@@ -1,5 +1,6 @@
 /** Publishes the text of an editor, saved or not, through the reader and the pipeline of a file. */
 
+import { getClusterName } from '../../../client/clusterName.ts';
 import {
   EncodingError,
   encodeTexts,
@@ -88,7 +89,7 @@ async function publishValues(
   const { host, service, topic } = target;
   const field = (await readTopicShape(target, target, topic))?.keyField?.path;
   const topicKey = field === undefined ? undefined : { field };
-  const title = host.l10n.t('Publish to {0} on {1}', topic, service.profile.name);
+  const title = host.l10n.t('Publish to {0} on {1}', topic, getClusterName(service.profile));
   const texts = values.map(({ text }) => text);
   const key = await chooseKey(host, title, texts, [topicKey, last?.key]);
   if (key === undefined) return;

@@ -67,6 +67,7 @@ describe('LocalCluster', () => {
         update: async (key, value) => void state.set(key, value),
       },
       log: stub,
+      listSavedClusters: () => [],
       readSecurity: async () => noSecurity,
     });
     clean.defer(() => local.close());

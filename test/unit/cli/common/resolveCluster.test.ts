@@ -30,7 +30,8 @@ describe('resolveCluster', () => {
     return {
       folder: join(root, 'service'),
       environment,
-      isEddyBroker: async (address: string, brokerId: number) => address.endsWith(':9094') && brokerId === 3,
+      isEddyBroker: async (address: string, brokerId: number) =>
+        ['127.0.0.1:9094 3', '127.0.0.1:29093 2'].includes(`${address} ${brokerId}`),
       isPortClosed: async (address: string) => !openPorts.includes(Number(address.split(':')[1])),
       warn: (message: string) => void warnings.push(message),
     };
@@ -81,12 +82,13 @@ describe('resolveCluster', () => {
     assert.equal(await resolve({}, { EDDY_BOOTSTRAP_SERVERS: 'exec:1' }), 'exec:1 -');
   });
 
-  it('falls back to port 9092 with a warning if no broker of the file listens', async () => {
-    assert.equal(await resolve({}, {}, [28081]), '127.0.0.1:9092 -');
-    assert.match(warnings.join(), /^nothing listens on 127.0.0.1:29092.*Using 127.0.0.1:9092 instead$/);
+  it("keeps the file's closed port while another cluster runs on port 9092 or on a following port", async () => {
+    assert.equal(await resolve({}, {}, [9092]), '127.0.0.1:29092 -');
+    writeFile({ port: 9091 });
+    assert.equal(await resolve({}, {}, [9092]), '127.0.0.1:9091 -');
   });
 
-  it('does not fall back while a broker runs, or for a command that has read the file', async () => {
+  it('uses another broker of the file, and the closed registry of a file that the command has read', async () => {
     assert.equal(await resolve({}, {}, [29093]), '127.0.0.1:29093 -');
     assert.equal(await resolve({ project }, {}, []), '127.0.0.1:29092 http://127.0.0.1:28081');
   });

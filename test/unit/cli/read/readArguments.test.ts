@@ -19,6 +19,20 @@ describe('parseReadArguments', () => {
     );
   });
 
+  it('joins repeated partitions, and rejects a second key', () => {
+    assert.deepEqual(parse('--partition', '4', '--partition', '0-1').partitions, new Set([4, 0, 1]));
+    assert.throws(() => parse('--key', 'a', '--key', 'b'), /takes one key/);
+  });
+
+  it('requires each repeated condition, and names an invalid one', () => {
+    const { where } = parse('--where', 'offset < 1 || offset > 8 // ends', '--where', 'size > 0');
+    assert.equal(where, '(offset < 1 || offset > 8 // ends\n) && (size > 0)');
+    assert.throws(
+      () => parse('--where', 'true) || (true', '--where', 'false'),
+      /--where true\) \|\| \(true:/,
+    );
+  });
+
   it('parses --from as an offset, a time or a number of newest messages', () => {
     const positions: readonly (readonly [string, object])[] = [
       ['latest', { kind: 'latest' }],

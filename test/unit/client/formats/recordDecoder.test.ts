@@ -83,7 +83,7 @@ describe('RecordDecoder', () => {
     assert.equal(same, plain);
   });
 
-  it('decodes framed and unframed values with a schema file, without registry requests', async () => {
+  it('decodes framed and unframed values with a schema file', async () => {
     const zipped = deflateSync(bytes(avroOrder)).toString('hex');
     for (const hex of [
       avroOrder,
@@ -105,10 +105,9 @@ describe('RecordDecoder', () => {
       await decodeValue(message(`0300${uuid} 00 ${protoOrder}`), createFileDecoder('order.proto')),
       protoJson,
     );
-    assert.equal(registry.requests, 0);
   });
 
-  it('prefers the chosen schema and falls back to the one in the frame', async () => {
+  it('uses a chosen type and falls back to the one in the frame', async () => {
     assert.equal(
       await decodeValue(message(avroOrder), createDecoder({ subject: 'orders-value' })),
       orderJson,
@@ -121,19 +120,13 @@ describe('RecordDecoder', () => {
     assert.equal(await decodeValue(message(framedAvro), createDecoder(noDecodingChoice)), '');
   });
 
-  it('prefers the Avro writer schema to a matching file from schemas.json', async () => {
+  it('uses another version from a file only if the registry fails', async () => {
     const next = avroText.replace('"id"', '"total"');
     writeFileSync(join(root, 'next.avsc'), next);
-    writeFileSync(join(root, 'refund.avsc'), next.replace('Order', 'Refund'));
     const teamChoice: TopicChoice = { topic: '*', side: 'value' };
     assert.equal(
       await decodeValue(message(framedAvro), createFileDecoder('next.avsc', teamChoice)),
       orderJson,
-    );
-    assert.match(await decodeValue(message(framedAvro), createFileDecoder('next.avsc')), /total/);
-    assert.match(
-      await decodeValue(message(framedAvro), createFileDecoder('refund.avsc', teamChoice)),
-      /total/,
     );
     registry.failure = 'unreachable';
     assert.match(await decodeValue(message(framedAvro), createFileDecoder('next.avsc', teamChoice)), /total/);
@@ -209,6 +202,14 @@ describe('RecordDecoder', () => {
       assert.equal(await decodeValue(message(framedAvro), instance), expectedAfterRetry);
     });
   }
+
+  it('requests other schemas after the registry has denied one', async () => {
+    const instance = createDecoder();
+    registry.failure = 'forbidden';
+    assert.equal(await decodeValue(message(framedProto), instance), 'forbidden');
+    registry.failure = undefined;
+    assert.equal(await decodeValue(message(framedAvro), instance), orderJson);
+  });
 
   it('decodes a value that expands greatly only when it is inspected', async () => {
     const nulls = message('00 00000003 808001 00');

@@ -63,7 +63,8 @@ export class ContextRegistry {
       withId.find(({ subject }) => subject === scope) ??
       withId.find(({ subject }) => split(subject).name === scope) ??
       withId.find(({ subject }) => split(subject).context === (split(scope).context === '' ? '' : scope));
-    if (detail === 'versions') return match && [match];
+    if (detail === 'versions')
+      return match && withId.filter(({ subject }) => split(subject).context === split(match.subject).context);
     return match && this.omitsSubject ? { ...match, subject: undefined } : match;
   }
 }

@@ -2,11 +2,15 @@
  * Tests the registry client against canned responses: authentication, TLS, older registries and invalid
  * responses.
  */
+// @slow
+
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { createServer as createSecureServer, type ServerOptions } from 'node:https';
 import type { AddressInfo } from 'node:net';
+import { inBackground } from '../../../../src/client/connection/inBackground.ts';
+import { getRegistrationStatus } from '../../../../src/client/schemas/registrationStatus.ts';
 import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
 import { createCertificate } from '../../../../src/services/savedClusters/certificate.ts';
 
@@ -131,8 +135,8 @@ describe('RegistryClient', () => {
 
   for (const [body, failure, message] of [
     [{ error_code: 401 }, 'unauthorized', /valid login/],
-    [{ error_code: 40301, message: 'No access to s' }, 'unauthorized', /No access to s/],
-    [{ error_code: 50002 }, 'unreachable', /HTTP 500/],
+    [{ error_code: 40301, message: 'No access to s' }, 'forbidden', /No access to s/],
+    [{ error_code: 50101 }, 'unreachable', /HTTP 501/],
     [{ error_code: 302 }, 'rejected', /redirects/],
     [{ error_code: 404 }, 'rejected', /Check the URL/],
     ['<html>', 'rejected', /Check the URL/],
@@ -144,6 +148,45 @@ describe('RegistryClient', () => {
       assert.equal(requests.length, 1);
     });
   }
+
+  for (const status of [408, 429, 503]) {
+    it(`repeats a request after HTTP ${status}`, async () => {
+      const client = await createClient({
+        get 'GET /subjects'() {
+          return requests.length === 1 ? { error_code: status } : ['s'];
+        },
+      });
+      assert.deepEqual([await client.subjects(), requests.length], [['s'], 2]);
+    });
+  }
+
+  it('gives up after three retries, and leaves the retry of a poll to the next poll', async () => {
+    const client = await createClient({ 'GET /subjects': { error_code: 408 } });
+    await assert.rejects(
+      inBackground(() => client.subjects()),
+      { failure: 'unreachable' },
+    );
+    assert.equal(requests.length, 1);
+    await assert.rejects(client.subjects(), { failure: 'unreachable', message: /HTTP 408/ });
+    assert.equal(requests.length, 5);
+  });
+
+  it('accepts a match from a context only if the subject or the URL names it', async () => {
+    const inContext = { ...stored, subject: ':.qa:s' };
+    const client = await createClient({
+      'GET /subjects/s/versions/latest': inContext,
+      'POST /subjects/s': inContext,
+      'POST /subjects/%3A.qa%3As': inContext,
+      'POST /contexts/.qa/subjects/s': inContext,
+    });
+    assert.equal(await client.lookUp('s', schema), undefined);
+    assert.equal((await getRegistrationStatus(client, 's', schema)).state, 'new');
+    assert.equal((await client.lookUp(':.qa:s', schema))?.id, 7);
+    assert.equal(
+      (await new RegistryClient({ url: `${client.url}/contexts/.qa` }).lookUp('s', schema))?.id,
+      7,
+    );
+  });
 
   it('supports the routes and responses of an older registry', async () => {
     const client = await createClient({

@@ -35,12 +35,13 @@ describe('background requests to a registry', () => {
 
   it('pause only the denied request, for ten minutes', async () => {
     const registry = new RegistryClient({ url, login });
+    const forbidden = { failure: 'forbidden' };
     status = 403;
-    await assert.rejects(poll(registry), denied);
+    await assert.rejects(poll(registry), forbidden);
     status = 200;
     assert.deepEqual(await inBackground(() => registry.versions('orders')), []);
     mock.timers.tick(599_000);
-    await assert.rejects(poll(registry), denied);
+    await assert.rejects(poll(registry), forbidden);
     mock.timers.tick(1_000);
     assert.deepEqual([await poll(registry), requestCount], [[], 3]);
   });

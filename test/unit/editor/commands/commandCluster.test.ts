@@ -55,6 +55,7 @@ function createFakeConnection(onLoad: () => unknown = () => {}): object {
   return { service, registry: { subjects: load(['orders']) } };
 }
 
+const { createInputBox } = window;
 const select = (id: string) => commands.executeCommand('eddy.cluster.use', id);
 
 describe('a command whose cluster changes during a prompt', () => {
@@ -122,6 +123,37 @@ describe('a command whose cluster changes during a prompt', () => {
     user.selects = 'Java';
     await commands.executeCommand('eddy.cluster.showClientSetup');
     assert.deepEqual([openDocument.mock.callCount(), selectCluster.mock.callCount()], [1, 0]);
+  });
+
+  it('edits a saved cluster that already shares its name, but rejects that name for another one', async () => {
+    const duplicate = { ...staging, id: 'duplicate', protocol: 'PLAINTEXT', bootstrapServers: ['kafka:1'] };
+    mock.getter(RemoteClusters.prototype, 'list', () => [
+      staging,
+      duplicate,
+      { ...duplicate, id: 'qa', name: 'qa' },
+    ]);
+    mock.method(RemoteClusters.prototype, 'storedSecrets', async () => new Set());
+    /** Returns true if the wizard continues to its first list after the name. */
+    const acceptsName = async (id: string, name: string): Promise<boolean> => {
+      resetUser();
+      const texts = ['kafka:1', name];
+      const createInput = mock.method(window, 'createInputBox', () => {
+        user.types = texts.shift();
+        const input = createInputBox();
+        // A rejected text keeps the input open, so the user presses Escape.
+        setImmediate(() => {
+          user.types = undefined;
+          input.show();
+        });
+        return input;
+      });
+      await commands.executeCommand('eddy.cluster.edit', id);
+      createInput.mock.restore();
+      return user.quickPicks.length === 1;
+    };
+    assert.equal(await acceptsName('duplicate', 'staging'), true);
+    for (const name of ['Staging', 'embedded', embedded]) assert.equal(await acceptsName('qa', name), false);
+    assert.equal(await acceptsName('qa', 'QA'), true);
   });
 
   it('rejects changes of the cluster and its registry after the connection has ended', async () => {

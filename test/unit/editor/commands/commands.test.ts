@@ -206,6 +206,14 @@ describe('commands of the extension', () => {
     assert.equal(refresh.mock.callCount(), 1);
   });
 
+  it('names the cluster of a failed change in a window with several', async () => {
+    mock.method(Explorer.prototype, 'refresh', async () => {});
+    const profile = { name: 'dev', listOtherClusters: () => [{ id: 'qa', name: 'qa' }] };
+    selectCluster({ profile, describeGroup: () => Promise.reject(localError('NETWORK', 'No coordinator.')) });
+    await commands.executeCommand('eddy.group.delete', { group: 'billing' });
+    assert.deepEqual(user.messages, ['error: dev: No coordinator. (NETWORK)']);
+  });
+
   it('reports no error if the window closes while a dialog is open', async () => {
     const cancellation = Object.assign(new Error('Canceled'), { name: 'Canceled' });
     mock.method(window, 'showWarningMessage', () => Promise.reject(cancellation));

@@ -36,6 +36,7 @@ async function deleteMessages(
     service,
     topic: 'orders',
     partition: clicked,
+    signal: new AbortController().signal,
     l10n: createFormattingLocalizer(englishLocalizer, 'en'),
   };
   await topicActions(stub, stub, stub, stub)['eddy.topic.deleteRecords'](target as never);

@@ -21,12 +21,31 @@ function summarize(counter: MatchCounter): readonly unknown[] {
 }
 
 describe('an expectation among binary values', () => {
-  it('passes with a warning if its count depends on them', () => {
-    assert.deepEqual(summarize(countMatches('key == "a" && has(value.state) && value.state == "lost"', 0)), [
-      true,
-      note,
-    ]);
-    assert.deepEqual(summarize(countMatches('value.contains("150")', 0, [binary, binary])), [true, note]);
+  it('fails if no match is expected, but they may match', () => {
+    const withoutControlBytes = Buffer.from('81a57374617465a46c6f7374', 'hex');
+    for (const value of [binary, withoutControlBytes]) {
+      for (const condition of [
+        'key == "a" && has(value.state) && value.state == "lost"',
+        'value.contains("150")',
+      ]) {
+        const counter = countMatches(condition, 0, [value]);
+        assert.equal(counter.isMet, false, condition);
+        assert.match(counter.report('t', englishLocalizer), /^The count is unknown because value is binary/);
+      }
+    }
+  });
+
+  it('reads the fields of JSON in another encoding', () => {
+    assert.ok(countMatches('value.state == "lost"', 0, [Buffer.from('{"state":"prêt"}', 'latin1')]).isMet);
+  });
+
+  it('fails if no match is expected, but a binary key is compared with a number', () => {
+    const counter = new MatchCounter(parseFilter('key == 3'), { count: 0, withinMs: 0 });
+    counter.add(record(0, { key: Buffer.from('0000000000000003', 'hex'), value: json }));
+    assert.match(counter.report('t', englishLocalizer), /^The count is unknown because key is binary/);
+  });
+
+  it('passes with a warning if the other messages meet its count', () => {
     assert.deepEqual(summarize(countMatches('has(value.state)', 1)), [true, note]);
   });
 

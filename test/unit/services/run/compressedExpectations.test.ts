@@ -137,7 +137,11 @@ describe('an expectation among compressed messages', () => {
       const value = gzipSync(Buffer.from(hex, 'hex'));
       assert.match((await check(isLost, 0, [value])).text, /^The count is unknown.*binary/s);
       assert.equal((await check(isLost, 1, [lost, value])).state, 'passed');
-      assert.equal((await check('value == ""', 0, [value])).state, 'passed');
+      assert.equal((await check('value == ""', 0, [value])).state, 'failed');
+      assert.equal(
+        (await check('value == ""', 0, [value], { property: 'value-format: string' })).state,
+        'passed',
+      );
     }
     assert.equal((await check(isLost, 0, [gzipSync('a note')])).state, 'passed');
   });

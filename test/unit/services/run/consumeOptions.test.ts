@@ -119,6 +119,18 @@ describe('preconditions', () => {
     );
   });
 
+  it('rejects a name that several clusters have, but accepts an ID', () => {
+    const check = (text: string, own: typeof profile, other: typeof profile) =>
+      checkClusterGuard(text, { ...own, listOtherClusters: () => [other] }, englishLocalizer);
+    const staging = { ...profile, id: 'x1', name: 'staging' };
+    const duplicate = { ...profile, id: 'x2', name: 'Staging' };
+    assert.match(check('staging', staging, duplicate) ?? '', /several clusters have that name/);
+    assert.equal(check('x1', staging, duplicate), undefined);
+    const namesake = { ...staging, name: 'embedded' };
+    assert.match(check('embedded', namesake, profile) ?? '', /several clusters have that name/);
+    assert.equal(check('embedded', profile, namesake), undefined);
+  });
+
   it('requires the partition to exist if the topic is known', () => {
     assert.equal(checkPartitionsExist(2, topic, englishLocalizer), undefined);
     assert.equal(checkPartitionsExist(9, undefined, englishLocalizer), undefined);

@@ -273,3 +273,43 @@ describe('TopicWatch', () => {
     );
   });
 });
+
+describe('an expectation of no match', () => {
+  const headers = [{ key: 'trace-id', value: Buffer.from('t') }];
+  const parcel = message({ parcel: { weight: 3 }, labels: [{ colour: 'red' }], error: null }, { headers });
+
+  for (const [condition, field] of [
+    ['value.parcell.weight == 9', 'value.parcell'],
+    ['value.weight == 9', 'value.weight'],
+    ['has(value.parcel) && value.parcel.wieght == 9', 'value.parcel.wieght'],
+    ['value.labels.exists(label, label.color == "blue")', 'color'],
+    ['headers["traceId"] == "t"', 'traceId'],
+  ] as const) {
+    it(`fails for the misspelt field in ${condition}`, () => {
+      const counter = countMatches(condition, 0, parcel);
+      assert.equal(counter.isMet, false);
+      const report = counter.report('t', englishLocalizer);
+      assert.ok(report.includes(`${field} looks misspelt`), report);
+    });
+  }
+
+  for (const condition of [
+    'value.refund == 1',
+    'has(value.errors) && value.errors == 1',
+    'has(value.parcels.weight)',
+    '"traceId" in headers && headers.traceId == "t"',
+  ]) {
+    it(`passes for the absent or guarded field in ${condition}`, () => {
+      assert.ok(countMatches(condition, 0, parcel).isMet);
+    });
+  }
+
+  it('passes if a later message has the field', () => {
+    assert.ok(countMatches('value.errors == 1', 0, parcel, message({ errors: 2 })).isMet);
+  });
+
+  it('fails if it tests the schema of a value that the registry did not return', () => {
+    const undecoded = message(0, { decoded: { value: { reason: 'Denied.', isRegistryFailure: true } } });
+    assert.equal(countMatches('schema.name == "shop.Refund"', 0, undecoded).isMet, false);
+  });
+});

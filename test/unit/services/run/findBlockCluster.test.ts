@@ -22,10 +22,11 @@ describe('findBlockCluster', () => {
     });
   });
 
-  it('prefers the connected cluster to another one with the same name', () => {
+  it('does not choose between clusters with the same name, but finds each by its ID', () => {
     const connected = { id: 'x2', name: 'staging' };
-    const { cluster, isSelected } = findBlockCluster('staging', choices, connected, true);
-    assert.deepEqual([cluster, isSelected], [connected, true]);
+    const { isSelected, mayConnect } = findBlockCluster('staging', choices, connected, true);
+    assert.deepEqual([isSelected, mayConnect], [false, false]);
+    assert.equal(findBlockCluster('x2', choices, connected, true).isSelected, true);
   });
 
   it('counts the selected cluster as selected while it is not connected', () => {

@@ -7,7 +7,12 @@ import { noDecodingChoice } from '../../../../client/formats/recordDecoder.ts';
 import { isProtobuf } from '../../../../client/schemas/frameBody.ts';
 import type { RegistryService } from '../../../../client/schemas/registryService.ts';
 import { SchemaCache } from '../../../../client/schemas/schemaCache.ts';
-import { choicesPath, type RecordField, type SchemaChoice } from '../../../../client/schemas/topicChoices.ts';
+import {
+  choicesPath,
+  type RecordField,
+  type SchemaChoice,
+  withChosenMessage,
+} from '../../../../client/schemas/topicChoices.ts';
 import { formatValues } from '../../../../formats/kafkaFile/vocabulary.ts';
 import { isPlainFormat } from '../../../../formats/messages/formats/decodeToJson.ts';
 import { parseReadFormat } from '../../../../formats/messages/formats/readFormats.ts';
@@ -233,7 +238,7 @@ async function withMessageType(
   messageTypes: readonly string[],
 ): Promise<DecodingSelection | undefined> {
   const messageType = await pickMessageType(host, messageTypes);
-  return messageType === undefined ? undefined : { ...choice, message: messageType };
+  return messageType === undefined ? undefined : withChosenMessage(choice, messageType);
 }
 
 function checkIcon(isCurrent: boolean): string {

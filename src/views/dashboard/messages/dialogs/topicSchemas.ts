@@ -4,7 +4,7 @@
  */
 
 import { sep } from 'node:path';
-import { createTopicDecoder } from '../../../../client/formats/createTopicDecoder.ts';
+import { createTopicDecoder, fullDetection } from '../../../../client/formats/createTopicDecoder.ts';
 import {
   choicesPath,
   findTopicChoice,
@@ -13,7 +13,6 @@ import {
   type SchemaChoice,
   type TopicChoices,
 } from '../../../../client/schemas/topicChoices.ts';
-import { unpackableCompressions } from '../../../../formats/messages/formats/detectCompression.ts';
 import type { DashboardInputs } from '../../dashboardInputs.ts';
 import { openSchema } from '../../host/openSchema.ts';
 import { anyObject } from '../../requestSchema.ts';
@@ -47,9 +46,7 @@ export function createTopicSchemas({ host, cluster, project }: DashboardInputs):
         registry: cluster.access.current?.registry,
         teamChoices: projectChoices,
         override,
-        detects: true,
-        detectsConnectJson: true,
-        compressions: unpackableCompressions,
+        ...fullDetection,
         skipsLarge: true,
         l10n: host.l10n,
       });
