@@ -5,7 +5,6 @@
 
 import type { ListenerSecurity, ServerOptions, TokenSettings } from '../cluster/server/control.ts';
 import type { ClusterFile } from '../services/project/clusterFile.ts';
-import { withDiskLimit } from '../services/project/diskLimit.ts';
 import { defaultBrokerCount, mergeServerOptions } from '../services/project/mergeServerOptions.ts';
 import type { ClusterOptions, SaslOptions } from './index.d.cts';
 
@@ -43,7 +42,7 @@ export function parseClusterOptions(options: ClusterOptions, file: ClusterFile =
     topics: Object.entries(topics).map(([name, topic]) => ({ ...topic, name })),
     security: toListenerSecurity(options),
     ...(dataDirectory !== undefined && {
-      storage: withDiskLimit({ directory: dataDirectory, flush }, { diskLimit, memoryLimit }),
+      storage: { directory: dataDirectory, flush, limitMebibytes: diskLimit },
     }),
     ...(fastRejoin === undefined ? {} : { fastRejoin }),
     ...(options.processLookup === false && { processLookup: false }),

@@ -87,8 +87,8 @@ async function compareDiskWithKafka(): Promise<void> {
 }
 
 async function measure(program: string, flags: readonly string[]) {
-  // Older checkouts have no disk limit. The memory limit applies in its place.
-  const sizeFlags = ['--brokers', String(replicas), '--memory-limit', String(2 * megabytes + 1_024)];
+  const limitFlag = flags.includes('--data-dir') ? '--disk-limit' : '--memory-limit';
+  const sizeFlags = ['--brokers', String(replicas), limitFlag, String(2 * megabytes + 1_024)];
   const server = await startProcess(program, 'broker', '--port', '0', ...sizeFlags, ...flags);
   const topic = await NumberedTopic.create(server.ready, partitions);
   const produce = await measureWork(server.processIds, () => topic.fillTo(megabytes * 1e6));

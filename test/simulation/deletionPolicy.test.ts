@@ -15,7 +15,7 @@ for (const place of ['in memory', 'on disk'] as const) {
 
     beforeEach(() => {
       cluster = new LimitedCluster(place, seed, limitBytes);
-      cluster.create('orders', unlimited);
+      cluster.create('orders');
       cluster.write('orders', 2 + cluster.random());
     });
 

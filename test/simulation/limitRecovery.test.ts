@@ -125,7 +125,7 @@ describe('a cluster that rejects writes', () => {
       'retention.ms': '-1',
     });
     const reason = table.fill();
-    assert.match(reason, /Delete topics or records/);
+    assert.match(reason, /delete topics or records/);
     assert.equal(table.remove(0), reason);
     const topics = [{ name: 'table', partitions: [{ partitionIndex: 0, offset: valueCapacity / 2 }] }];
     table.test.request(1, deleteRecordsApi, { topics, timeoutMs: 1_000 });

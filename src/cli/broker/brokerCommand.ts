@@ -14,7 +14,6 @@ import { runControlCommand } from '../../cluster/server/requests/controlCommands
 import { StorageError } from '../../cluster/server/storage/storageError.ts';
 import { defaultConvention } from '../../formats/naming/convention.ts';
 import { addFileListeners } from '../../services/project/addFileListeners.ts';
-import { withDiskLimit } from '../../services/project/diskLimit.ts';
 import { addInternalUser } from '../../services/project/internalUser.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
 import type { ExplicitOptions } from '../../services/project/mergeServerOptions.ts';
@@ -212,10 +211,7 @@ function parseExplicitOptions(values: BrokerOptionValues): ExplicitOptions {
     ...(schemaRegistryPort !== undefined && { schemaRegistry: true, schemaRegistryPort }),
     memoryLimitMebibytes: memoryLimit,
     ...(directory !== undefined && {
-      storage: withDiskLimit(
-        { directory, flush: parseFlush(flush ?? 'os'), restoresStrays },
-        { diskLimit, memoryLimit },
-      ),
+      storage: { directory, flush: parseFlush(flush ?? 'os'), restoresStrays, limitMebibytes: diskLimit },
     }),
     security: parseSecurity(values),
     ...(advertise !== undefined && { advertisedHost: advertise }),

@@ -24,6 +24,7 @@ import {
 } from './controller/metadataImage.ts';
 import { decodeMetadataRecord } from './controller/metadataRecord.ts';
 import { ControllerChannel } from './controllerChannel.ts';
+import { ConsumerFetches } from './fetch/consumerFetches.ts';
 import { FetchSessionCache } from './fetch/fetchSessionCache.ts';
 import { GroupCoordinator } from './groupCoordinator.ts';
 import type { ControlHandler } from './handlers/eddyControl.ts';
@@ -86,6 +87,7 @@ export class Broker {
   readonly producerIds: ProducerIdManager;
   readonly autoTopics: AutoTopicCreation;
   readonly fetchSessions: FetchSessionCache;
+  readonly consumerFetches = new ConsumerFetches();
   readonly clientMetrics: ClientMetrics;
   /** The level of this node's logger (see `config/logLevel.ts`). */
   logLevel = 'INFO';

@@ -25,6 +25,7 @@ import type { Broker } from './broker.ts';
 import { CloseListeners } from './closeListeners.ts';
 import type { ClientAttributes } from './config/clientPattern.ts';
 import { FaultableRequest } from './faultableRequest.ts';
+import { groupWaitRetryMs } from './groupWait.ts';
 import type { Handler, RequestContext } from './handlers/handler.ts';
 import { getLease } from './log/bufferLease.ts';
 import { observeRequest } from './observeRequest.ts';
@@ -96,7 +97,7 @@ export class Connection {
   #software = { name: '', version: '' };
   #closed = false;
   readonly #closeListeners = new CloseListeners();
-  /** No request starts before this time, because the client has exceeded its quota. */
+  /** No request starts before this time, because of the client's quota or a full cluster. */
   #mutedUntilMs = 0;
 
   constructor(host: ConnectionHost, client: ConnectedClient) {
@@ -193,7 +194,11 @@ export class Connection {
     const next = this.#backlog[0];
     const isMuted = this.#mutedUntilMs > 0 && this.#host.broker.timers.now < this.#mutedUntilMs;
     if (next === undefined || isMuted || this.#host.isCongested?.() === true) return false;
-    return this.#responses.canStart(isProduce(next));
+    if (!this.#responses.canStart(isProduce(next))) return false;
+    const { memoryLimit, timers } = this.#host.broker;
+    if (!isProduce(next) || !memoryLimit.mustDelay(next.length, timers.now)) return true;
+    this.#mute(groupWaitRetryMs);
+    return false;
   }
 
   #startRequest(frame: Buffer): void {

@@ -5,8 +5,9 @@
 import type { MeasuredTopic, StoredTopics } from './storedTopics.ts';
 
 export interface DiskBudgetOptions {
-  /** If undefined, the memory limit applies to the stored messages, and the free space is ignored. */
-  readonly limitBytes: number | undefined;
+  readonly limitBytes: number;
+  /** True if the user has not chosen the limit. A store that starts above such a limit is not trimmed. */
+  readonly isDefaultLimit?: boolean;
   /** Returns the free space of the volume, or undefined if it is unknown. */
   readFreeBytes(): number | undefined;
 }
@@ -40,6 +41,7 @@ export class DiskBudget {
   /** An unknown free space limits nothing. */
   #freeBytes = Number.POSITIVE_INFINITY;
   #bytesSinceFreeSpaceRead = 0;
+  #isOversized: boolean | undefined;
   #nextMeasurementMs = Number.NEGATIVE_INFINITY;
 
   constructor(
@@ -56,13 +58,11 @@ export class DiskBudget {
     return this.#storedBytes;
   }
 
-  /** Undefined if the memory limit applies. */
-  get limitBytes(): number | undefined {
+  get limitBytes(): number {
     return this.#options.limitBytes;
   }
 
-  get cause(): DiskLimitCause | undefined {
-    if (this.limitBytes === undefined) return undefined;
+  get cause(): DiskLimitCause {
     const minFreeBytes = this.#storedBytes < guaranteedBytes ? criticalFreeBytes : minFreeDiskBytes;
     return this.#freeBytes < minFreeBytes ? 'freeSpace' : 'diskLimit';
   }
@@ -70,6 +70,20 @@ export class DiskBudget {
   /** The free space, if it is low enough for a warning. */
   get lowFreeBytes(): number | undefined {
     return this.#freeBytes < warningFreeBytes ? this.#freeBytes : undefined;
+  }
+
+  /**
+   * Returns true if the store has started above the default limit, until it has room for a write.
+   * Call it only after the stored logs are open.
+   * @param neededBytes the room that the write needs to delete nothing
+   */
+  isOversized(neededBytes: number): boolean {
+    if (this.#isOversized === undefined) {
+      this.measure();
+      this.#isOversized = this.#options.isDefaultLimit === true && this.#storedBytes > this.limitBytes;
+    }
+    this.#isOversized &&= this.#storedBytes + neededBytes > this.limitBytes;
+    return this.#isOversized;
   }
 
   /** Returns the growth of a large topic since the disk became almost full, and otherwise 0. */
@@ -122,8 +136,7 @@ export class DiskBudget {
 
   #readFreeSpace(): void {
     this.#bytesSinceFreeSpaceRead = 0;
-    if (this.limitBytes !== undefined)
-      this.#freeBytes = this.#options.readFreeBytes() ?? Number.POSITIVE_INFINITY;
+    this.#freeBytes = this.#options.readFreeBytes() ?? Number.POSITIVE_INFINITY;
   }
 
   #updateBaseline(topicId: string): void {

@@ -1,6 +1,7 @@
 /** Chooses the messages that a full cluster may delete, starting with the oldest of the largest topic. */
 import type { ArrivalOrder } from './arrivalOrder.ts';
 import { assert } from './assert.ts';
+import type { GroupPositions } from './groupPositions.ts';
 import { FileSegment, maxFileSegmentBytes } from './log/fileSegment.ts';
 import type { Log } from './log/log.ts';
 import type { LogSegment } from './log/segment.ts';
@@ -19,14 +20,31 @@ export interface EvictionCandidate extends LogSlice {
   readonly topicBytes: number;
 }
 
-interface EvictionOrder {
+export interface LaggingGroup {
+  /** Undefined while a coordinator is unavailable. */
+  readonly groupId: string | undefined;
+  readonly topic: string;
+}
+
+export interface EvictionOrder {
   readonly candidates: readonly EvictionCandidate[];
+  readonly evictableBytes: number;
+  /** The group that keeps the most messages from being evicted, if its progress would make room. */
+  readonly laggingGroup: LaggingGroup | undefined;
   /** The largest part of any one topic that cannot be evicted until it is replicated. */
   readonly maxUnreplicatedBytes: number;
 }
 
+interface EvictionRules {
+  readonly limitBytes: number;
+  readonly arrivals: ArrivalOrder;
+  readonly positions: GroupPositions;
+  /** True while producers can wait for a group, so that no other topic is trimmed in place of its topic. */
+  readonly awaitsGroups: boolean;
+}
+
 /** The reason why a topic cannot be trimmed any further. */
-type TrimObstacle = 'compacted' | 'offline' | 'unreplicated';
+type TrimObstacle = 'unlimited' | 'offline' | 'group' | 'unreplicated';
 
 /** A topic keeps this fraction of the limit if it is trimmed in place of a larger one. */
 const floorRatio = 1 / 20;
@@ -40,37 +58,63 @@ export const earlyRollUsageRatio = 1 / 4;
 
 export function findEvictionOrder(
   topics: readonly MeasuredTopic[],
-  limitBytes: number,
-  arrivals: ArrivalOrder,
+  { limitBytes, arrivals, positions, awaitsGroups }: EvictionRules,
 ): EvictionOrder {
-  const maxRemainingBytes = { compacted: 0, offline: 0, unreplicated: 0 };
+  const maxRemainingBytes = { unlimited: 0, offline: 0, group: 0, unreplicated: 0 };
+  let laggingGroup: LaggingGroup | undefined;
   const slices = topics.flatMap((topic) => {
-    const evictable = listEvictionCandidates(topic, arrivals);
+    const evictable = listEvictionCandidates(topic, arrivals, positions);
     const remainingBytes = evictable.reduce((rest, { sizeBytes }) => rest - sizeBytes, topic.sizeBytes);
-    const obstacle = findTrimObstacle(topic);
+    const topicGroup = findLaggingGroup(topic, positions);
+    const obstacle = findTrimObstacle(topic, topicGroup);
+    if (obstacle === 'group' && remainingBytes > maxRemainingBytes.group) laggingGroup = topicGroup;
     maxRemainingBytes[obstacle] = Math.max(maxRemainingBytes[obstacle], remainingBytes);
     return evictable;
   });
-  const { compacted, offline, unreplicated } = maxRemainingBytes;
+  const { unlimited, offline, group, unreplicated } = maxRemainingBytes;
+  const floorBytes = limitBytes * floorRatio;
   const candidates = slices.filter(({ topicBytes, sizeBytes }) => {
-    // The larger topic can be trimmed when its broker returns.
-    if (topicBytes <= offline) return false;
-    const isLargest = topicBytes > Math.max(compacted, unreplicated);
-    return isLargest || topicBytes - sizeBytes >= limitBytes * floorRatio;
+    // The larger topic can be trimmed when its broker returns, or when its group commits.
+    if (topicBytes <= offline || (awaitsGroups && topicBytes <= group)) return false;
+    const isLargest = topicBytes > Math.max(unlimited, group, unreplicated);
+    return isLargest || topicBytes - sizeBytes >= floorBytes;
   });
   candidates.sort((left, right) => right.topicBytes - left.topicBytes);
-  return { candidates, maxUnreplicatedBytes: unreplicated };
+  const isGroupDecisive = group > offline && group > Math.min(floorBytes, Math.max(unlimited, unreplicated));
+  return {
+    candidates,
+    evictableBytes: candidates.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+    laggingGroup: isGroupDecisive ? laggingGroup : undefined,
+    maxUnreplicatedBytes: unreplicated,
+  };
 }
 
-/** Returns the committed slices of one topic, ordered by the arrival of their newest message. */
+/** Returns the running group that is furthest behind in a partition of the topic. */
+export function findLaggingGroup(topic: MeasuredTopic, positions: GroupPositions): LaggingGroup | undefined {
+  let laggingGroup: LaggingGroup | undefined;
+  let maxLag = 0;
+  for (const leader of topic.leaders) {
+    const position = positions.get(leader);
+    if (position === undefined || leader.highWatermark - position.offset <= maxLag) continue;
+    maxLag = leader.highWatermark - position.offset;
+    laggingGroup = { groupId: position.groupId, topic: topic.name };
+  }
+  return laggingGroup;
+}
+
+/**
+ * Returns the replicated slices of one topic that no running group needs, ordered by the arrival of their
+ * newest message.
+ */
 export function listEvictionCandidates(
   topic: MeasuredTopic,
   arrivals: ArrivalOrder,
+  positions: GroupPositions,
 ): readonly EvictionCandidate[] {
   if (!topic.isTrimmable) return [];
   const slices = topic.leaders.flatMap((leader) =>
     [...listSlices(leader.log)]
-      .filter(({ endOffset }) => endOffset <= leader.highWatermark)
+      .filter(({ endOffset }) => endOffset <= (positions.get(leader)?.offset ?? leader.highWatermark))
       .map(({ endOffset, sizeBytes }) => ({
         leader,
         endOffset,
@@ -88,9 +132,10 @@ export function listEvictionCandidates(
   return candidates;
 }
 
-function findTrimObstacle({ isTrimmable, hasOfflineRecords }: MeasuredTopic): TrimObstacle {
-  if (!isTrimmable) return 'compacted';
-  return hasOfflineRecords ? 'offline' : 'unreplicated';
+function findTrimObstacle(topic: MeasuredTopic, laggingGroup: LaggingGroup | undefined): TrimObstacle {
+  if (!topic.isTrimmable) return 'unlimited';
+  if (topic.hasOfflineRecords) return 'offline';
+  return laggingGroup === undefined ? 'unreplicated' : 'group';
 }
 
 /**

@@ -1,33 +1,76 @@
 /** The reasons for which the cluster's limits reject a write. Producers, the log and `doctor` show them. */
+import { errorCodes } from '../../formats/protocol/errors.ts';
 import { minFreeDiskBytes } from './diskBudget.ts';
+import type { LaggingGroup } from './evictionOrder.ts';
 import { isInternalTopic } from './internalTopics.ts';
 import { sumSizeBytes } from './log/cleanableRange.ts';
-import type { LogConfig } from './log/logConfig.ts';
+import { hasUnlimitedRetention, type LogConfig } from './log/logConfig.ts';
+import type { AppendOrigin, AppendRejection } from './log/validateRecords.ts';
 import type { Partition } from './replica/partition.ts';
 import type { MeasuredTopic } from './storedTopics.ts';
 
 export const fullTombstoneReserveReason =
   'The cluster is full, and so is its reserve for tombstones. Retry after compaction has freed space, or delete topics.';
 
+/** The reasons why the last search for messages to delete has found too few. */
+export interface Obstacles {
+  /** True if the store has started above the default disk limit. */
+  readonly isOversized?: boolean;
+  readonly largestTopic?: MeasuredTopic | undefined;
+  readonly laggingGroup?: LaggingGroup | undefined;
+}
+
+/**
+ * Returns the error for an append that exceeds the limit.
+ *
+ * Producers get POLICY_VIOLATION, because clients fail immediately on this error and show its message.
+ * KAFKA_STORAGE_ERROR would describe the problem better, but clients would retry until the delivery timeout
+ * and then report only a timeout.
+ *
+ * Coordinators get KAFKA_STORAGE_ERROR and map it to NOT_COORDINATOR, so that group members retry later.
+ */
+export function createFullRejection(origin: AppendOrigin, message: string): AppendRejection {
+  const error = origin === 'client' ? errorCodes.POLICY_VIOLATION : errorCodes.KAFKA_STORAGE_ERROR;
+  return { error, message };
+}
+
 export function describeFullCluster(
   place: 'memory' | 'disk',
   limitBytes: number,
-  largest: MeasuredTopic | undefined,
+  { isOversized, largestTopic, laggingGroup }: Obstacles,
 ): string {
-  const configs = largest?.leaders[0]?.log.configs;
-  const isUserTopic = largest !== undefined && !isInternalTopic(largest.name);
+  if (isOversized) return describeOversizedStore(limitBytes);
+  const isUserTopic = largestTopic !== undefined && !isInternalTopic(largestTopic.name);
+  const configs = isUserTopic ? largestTopic.configs : undefined;
   return [
     `The cluster has reached its ${place} limit of ${Math.floor(limitBytes / 2 ** 20)} MiB, and no records can be dropped.`,
-    ...(largest === undefined ? [] : describeLargestTopic(largest)),
-    describeRemedies(isUserTopic ? configs : undefined, 'restart the cluster with a higher limit'),
+    ...(largestTopic === undefined ? [] : describeLargestTopic(largestTopic)),
+    ...(laggingGroup === undefined ? [] : [describeLaggingGroup(laggingGroup)]),
+    describeRemedies(configs, 'restart the cluster with a higher limit'),
   ].join(' ');
 }
 
-export function describeFullDisk(topic: string, configs: LogConfig, hasUnlimitedRetention: boolean): string {
-  const obstacle = hasUnlimitedRetention ? 'has unlimited retention' : 'has too many unreplicated records';
+function describeOversizedStore(limitBytes: number): string {
   return (
-    `The disk has less than ${minFreeDiskBytes / 2 ** 30} GiB free, and the large topic ${topic} ${obstacle}. ` +
-    describeRemedies(configs, 'free disk space')
+    `The stored messages exceed the default disk limit of ${Math.floor(limitBytes / 2 ** 20)} MiB. Nothing was deleted. ` +
+    'Delete topics or records, or restart the cluster with a higher --disk-limit (diskLimit in the settings and in startCluster).'
+  );
+}
+
+export function describeFullDisk(topic: string, configs: LogConfig, group: LaggingGroup | undefined): string {
+  const start = `The disk has less than ${minFreeDiskBytes / 2 ** 30} GiB free, and the large topic ${topic}`;
+  const remedies = describeRemedies(configs, 'free disk space');
+  if (hasUnlimitedRetention(configs)) return `${start} has unlimited retention. ${remedies}`;
+  if (group !== undefined) return `${start} cannot be trimmed. ${describeLaggingGroup(group)} ${remedies}`;
+  return `${start} has too many unreplicated records. ${remedies}`;
+}
+
+function describeLaggingGroup({ groupId, topic }: LaggingGroup): string {
+  if (groupId === undefined)
+    return `A group coordinator is unavailable, so a running group may still need the records of ${topic}. Start the stopped brokers.`;
+  return (
+    `The running group ${groupId} has yet to consume or commit the oldest records of ${topic}. ` +
+    `Let the group catch up, stop it, or set retention.bytes on ${topic}.`
   );
 }
 
@@ -50,9 +93,10 @@ export function describeOpenTransaction(leaders: readonly Partition[]): readonly
 
 /** Kafka rejects DeleteRecords for a topic that is only compacted. */
 function describeRemedies(configs: LogConfig | undefined, lastRemedy: string): string {
-  const isOnlyCompacted =
-    configs?.cleanupPolicy.includes('compact') && !configs.cleanupPolicy.includes('delete');
-  if (configs === undefined || !isOnlyCompacted) return `Delete topics or records, or ${lastRemedy}.`;
+  if (configs === undefined || !hasUnlimitedRetention(configs))
+    return `Delete topics or records, or ${lastRemedy}.`;
+  if (configs.cleanupPolicy.includes('delete'))
+    return `Set its retention.bytes, delete topics or records, or ${lastRemedy}.`;
   const firstRemedy =
     configs.minCompactionLagMs > 0 ? 'lower its min.compaction.lag.ms' : 'publish tombstones';
   return `Retry after its compaction. If that frees too little, ${firstRemedy}, delete topics, or ${lastRemedy}.`;
@@ -64,7 +108,10 @@ function describeLargestTopic({
   hasOfflineRecords,
   hasStoppedCopy,
   leaders,
+  configs,
 }: MeasuredTopic): string[] {
+  if (!isTrimmable && configs.cleanupPolicy.includes('delete'))
+    return [`The largest topic, ${name}, has unlimited retention.`];
   if (!isTrimmable && hasStoppedCopy)
     return [
       `The largest topic, ${name}, is compacted.`,

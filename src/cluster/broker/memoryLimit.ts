@@ -1,28 +1,35 @@
 /**
  * Limits the size of all logs in the process: their memory, or for a cluster on disk their stored messages.
- * Near the limit, segments of topics with the `delete` cleanup policy are evicted. If nothing can be evicted,
- * produce requests are rejected. On an almost full disk, a large topic that grows evicts its own segments.
+ * Near the limit, segments are evicted, unless their retention is unlimited or a running group needs them. If
+ * nothing can be evicted, produce requests are rejected. On an almost full disk, a large topic that grows
+ * evicts its own segments.
  */
-import { errorCodes } from '../../formats/protocol/errors.ts';
 import { ArrivalOrder } from './arrivalOrder.ts';
 import type { TopicImage } from './controller/metadataImage.ts';
 import type { DiskBudget, DiskLimitCause } from './diskBudget.ts';
 import {
   type EvictionCandidate,
+  type EvictionOrder,
   earlyRollUsageRatio,
   findEvictionOrder,
+  findLaggingGroup,
+  type LaggingGroup,
   listEvictionCandidates,
   shouldRollEarly,
 } from './evictionOrder.ts';
 import { Evictor, type TrimmedTopic } from './evictor.ts';
+import { findGroupPositions } from './groupPositions.ts';
+import { GroupWait } from './groupWait.ts';
 import {
+  createFullRejection,
   describeFullCluster,
   describeFullDisk,
   describeOpenTransaction,
   fullTombstoneReserveReason,
+  type Obstacles,
 } from './limitReasons.ts';
 import type { Log } from './log/log.ts';
-import type { LogConfig } from './log/logConfig.ts';
+import { hasUnlimitedRetention } from './log/logConfig.ts';
 import type { LogMemory } from './log/logMemory.ts';
 import type { AppendOrigin, AppendRejection } from './log/validateRecords.ts';
 import type { Partition } from './replica/partition.ts';
@@ -99,8 +106,13 @@ export class MemoryLimit {
   readonly #arrivals = new ArrivalOrder();
   /** True if the last eviction could have freed more. A later write continues it, and none is rejected. */
   #isEvictionPaused = false;
-  /** The largest topic of the last search for segments, if that search freed too little. */
-  #largestTopic: MeasuredTopic | undefined;
+  #obstacles: Obstacles = {};
+  /** The group that has stopped the last trimming of a topic on an almost full disk, by topic ID. */
+  readonly #growthGroups = new Map<string, LaggingGroup | undefined>();
+  readonly #groupWait = new GroupWait({
+    getExcessBytes: (bytes) => this.#getExcessBytes(bytes),
+    findEvictionOrder: (now) => this.#findEvictionOrder(this.#measure(), now),
+  });
   /** The reasons of the writes that an almost full disk has rejected, by topic ID. */
   readonly #growthRejections = new Map<string, GrowthRejection>();
   readonly #tombstoneReserve = new TombstoneReserve();
@@ -166,6 +178,11 @@ export class MemoryLimit {
     return this.#options.topics.listStoppedLogs(topicId, index);
   }
 
+  /** Returns true if a produce request of this size must wait until a running group has made room. */
+  mustDelay(bytes: number, now: number): boolean {
+    return this.#getTargetBytes(bytes) >= 0 && this.#groupWait.mustDelay(bytes, now);
+  }
+
   /**
    * Makes room for the records that a leader is about to append.
    * @returns the rejection, or undefined if the append is allowed
@@ -192,6 +209,12 @@ export class MemoryLimit {
   ): AppendRejection | undefined {
     const { diskBudget } = this.#options;
     diskBudget?.measureIfDue();
+    if (diskBudget?.isOversized(this.#reserveBytes + bytes)) {
+      if (origin !== 'client') return undefined;
+      this.#obstacles = { isOversized: true };
+      this.#recordClientWrite(bytes, true);
+      return createFullRejection(origin, this.#describeFullCluster());
+    }
     // This check is first, so that a write which it rejects evicts nothing from another topic.
     const reason = origin === 'client' ? this.#limitGrowth(leader, bytes, now) : undefined;
     if (reason !== undefined) return createFullRejection(origin, reason);
@@ -212,6 +235,7 @@ export class MemoryLimit {
     this.#arrivals.removeTopic(topic.id);
     this.#evictor.trimmedTopicsById.delete(topic.id);
     this.#growthRejections.delete(topic.id);
+    this.#growthGroups.delete(topic.id);
     if (this.#rejectedBytes !== undefined) topics.releaseStaleCopies([]);
   }
 
@@ -220,7 +244,7 @@ export class MemoryLimit {
   }
 
   get #place(): 'memory' | 'disk' {
-    return this.#options.diskBudget?.limitBytes === undefined ? 'memory' : 'disk';
+    return this.#options.diskBudget === undefined ? 'memory' : 'disk';
   }
 
   get #usedBytes(): number {
@@ -238,7 +262,16 @@ export class MemoryLimit {
   }
 
   #needsEviction(bytes: number): boolean {
-    return this.#usedBytes + bytes > this.#limitBytes - this.#reserveBytes;
+    return this.#getExcessBytes(bytes) > 0;
+  }
+
+  #getExcessBytes(bytes: number): number {
+    return this.#usedBytes + bytes - (this.#limitBytes - this.#reserveBytes);
+  }
+
+  /** Returns the size at which eviction stops. It is negative for a write that could never fit. */
+  #getTargetBytes(bytes: number): number {
+    return this.#limitBytes - 2 * this.#reserveBytes - bytes;
   }
 
   #exceedsLimit(bytes: number): boolean {
@@ -266,23 +299,33 @@ export class MemoryLimit {
     // Retention or a deletion may have made room since the last measurement.
     const topics = this.#measure();
     this.#options.topics.releaseStaleCopies(topics);
-    this.#largestTopic = undefined;
-    const targetBytes = this.#limitBytes - 2 * this.#reserveBytes - bytes;
-    // Do not evict anything for a batch that could never fit.
+    this.#obstacles = {};
+    const targetBytes = this.#getTargetBytes(bytes);
     if (targetBytes < 0 || !this.#needsEviction(bytes)) return;
-    this.#evictUntil(topics, targetBytes, bytes);
+    const order = this.#findEvictionOrder(topics, now);
+    this.#evictUntil(order, targetBytes, bytes);
     if (!this.#needsEviction(bytes)) return;
     this.#nextSearchMs = now + searchPauseMs;
-    this.#largestTopic = topics.toSorted((left, right) => right.sizeBytes - left.sizeBytes)[0];
+    const [largestTopic] = topics.toSorted((left, right) => right.sizeBytes - left.sizeBytes);
+    this.#obstacles = { largestTopic, laggingGroup: order.laggingGroup };
   }
 
   #measure(): readonly MeasuredTopic[] {
     return (this.#options.diskBudget ?? this.#options.topics).measure();
   }
 
-  #evictUntil(topics: readonly MeasuredTopic[], targetBytes: number, appendedBytes: number): void {
-    const { candidates, maxUnreplicatedBytes } = findEvictionOrder(topics, this.#limitBytes, this.#arrivals);
-    let evictableBytes = candidates.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+  #findEvictionOrder(topics: readonly MeasuredTopic[], now: number): EvictionOrder {
+    return findEvictionOrder(topics, {
+      limitBytes: this.#limitBytes,
+      arrivals: this.#arrivals,
+      positions: findGroupPositions(this.#options.topics.runningBrokers, topics),
+      awaitsGroups: !this.#groupWait.hasExpired(now),
+    });
+  }
+
+  #evictUntil(order: EvictionOrder, targetBytes: number, appendedBytes: number): void {
+    const { candidates, maxUnreplicatedBytes } = order;
+    let { evictableBytes } = order;
     const isNeeded = ({ topicBytes }: EvictionCandidate, plannedBytes: number): boolean => {
       if (this.#usedBytes - plannedBytes <= targetBytes) return false;
       // While the reserve lasts, wait until the larger topic is replicated.
@@ -327,23 +370,32 @@ export class MemoryLimit {
     if (!isUnlimited) {
       this.#evictor.overdueBytes += bytes;
       this.#evictGrowth(topic.id, now);
-      if (this.#getGrowthBytes(topic.id) <= maxUnreplicatedGrowthBytes) return undefined;
+      if (this.#getGrowthBytes(topic.id) <= this.#getMaxPendingGrowthBytes(topic.id)) return undefined;
     }
     const describe = (): string =>
-      describeFullDisk(topic.name, log.configs, hasUnlimitedRetention(log.configs));
+      describeFullDisk(topic.name, log.configs, this.#growthGroups.get(topic.id));
     const reason = describe();
     const isCurrent = (): boolean => describe() === reason;
     this.#growthRejections.set(topic.id, { reason, isCurrent });
     return [reason, ...describeOpenTransaction([leader])].join(' ');
   }
 
+  /** A group can lag for long while every replica grows, so its topic gets only a part of the free space. */
+  #getMaxPendingGrowthBytes(topicId: string): number {
+    if (this.#growthGroups.get(topicId) === undefined) return maxUnreplicatedGrowthBytes;
+    return Math.max(maxGrowthBytes, (this.#options.diskBudget?.lowFreeBytes ?? 0) / 8);
+  }
+
   /** Evicts no more than the topic has grown, because another program may have filled the disk. */
   #evictGrowth(topicId: string, now: number): void {
     if (now < this.#nextGrowthSearchMs) return;
-    const topic = this.#measure().find(({ id }) => id === topicId);
+    const topics = this.#measure();
+    const topic = topics.find(({ id }) => id === topicId);
     if (topic === undefined) return;
+    const positions = findGroupPositions(this.#options.topics.runningBrokers, topics);
+    this.#growthGroups.set(topicId, findLaggingGroup(topic, positions));
     this.#evictor.evictWhile(
-      listEvictionCandidates(topic, this.#arrivals),
+      listEvictionCandidates(topic, this.#arrivals, positions),
       ({ sizeBytes }, plannedBytes) => plannedBytes + sizeBytes <= this.#getGrowthBytes(topicId),
       'freeSpace',
     );
@@ -359,24 +411,6 @@ export class MemoryLimit {
   }
 
   #describeFullCluster(): string {
-    return describeFullCluster(this.#place, this.#limitBytes, this.#largestTopic);
+    return describeFullCluster(this.#place, this.#limitBytes, this.#obstacles);
   }
-}
-
-function hasUnlimitedRetention({ cleanupPolicy, retentionMs, retentionBytes }: LogConfig): boolean {
-  return !cleanupPolicy.includes('delete') || (retentionMs < 0 && retentionBytes < 0);
-}
-
-/**
- * Returns the error for an append that exceeds the limit.
- *
- * Producers get POLICY_VIOLATION, because clients fail immediately on this error and show its message.
- * KAFKA_STORAGE_ERROR would describe the problem better, but clients would retry until the delivery timeout
- * and then report only a timeout.
- *
- * Coordinators get KAFKA_STORAGE_ERROR and map it to NOT_COORDINATOR, so that group members retry later.
- */
-function createFullRejection(origin: AppendOrigin, message: string): AppendRejection {
-  const error = origin === 'client' ? errorCodes.POLICY_VIOLATION : errorCodes.KAFKA_STORAGE_ERROR;
-  return { error, message };
 }

@@ -1,16 +1,17 @@
 /** Measures and trims topics across all nodes of the process, including the stopped ones. */
+import type { Broker } from './broker.ts';
 import type { TopicImage } from './controller/metadataImage.ts';
 import type { Disk } from './disk.ts';
 import { isInternalTopic } from './internalTopics.ts';
 import type { Log } from './log/log.ts';
+import { defaultLogConfig, hasUnlimitedRetention, type LogConfig } from './log/logConfig.ts';
 import { findCutOffset, type SegmentCutter } from './log/segmentCutter.ts';
 import type { Partition } from './replica/partition.ts';
-import type { ReplicaManager } from './replica/replicaManager.ts';
 
-/** A node's disk, and its replicas if it is running. */
+/** A node's disk, and its broker if it is running. */
 export interface StorageNode {
   readonly disk: Disk;
-  readonly broker: { readonly nodeId: number; readonly replicas: ReplicaManager } | undefined;
+  readonly broker: Broker | undefined;
 }
 
 export interface MeasuredTopic {
@@ -19,10 +20,12 @@ export interface MeasuredTopic {
   /** Each partition counts once: its leader, or its largest replica while it is offline. */
   readonly sizeBytes: number;
   readonly leaders: readonly Partition[];
+  /** The configs of one of its partitions. */
+  readonly configs: LogConfig;
   readonly hasOfflineRecords: boolean;
   /** True if a stopped node holds some of its records in memory. */
   readonly hasStoppedCopy: boolean;
-  /** False for compacted and internal topics. */
+  /** False for internal topics, and for unlimited retention. */
   readonly isTrimmable: boolean;
 }
 
@@ -37,6 +40,10 @@ export class StoredTopics {
 
   get nodeCount(): number {
     return [...this.#nodes()].length;
+  }
+
+  get runningBrokers(): readonly Broker[] {
+    return [...this.#nodes()].flatMap(({ broker }) => broker ?? []);
   }
 
   /** Visits every log. The result omits deleted topics. */
@@ -132,20 +139,23 @@ export class StoredTopics {
     const leaders: Partition[] = [];
     let sizeBytes = 0;
     let hasStoppedCopy = false;
+    let configs = defaultLogConfig;
     let isTrimmable = !isInternalTopic(name);
     for (const [index, largestLog] of largestLogs) {
       const leader = this.#findLeader(id, index);
       if (leader !== undefined) leaders.push(leader);
       const log = leader?.log ?? largestLog;
       sizeBytes += log.sizeBytes;
+      configs = log.configs;
       hasStoppedCopy ||= log.source === undefined && this.listStoppedLogs(id, index).length > 0;
-      isTrimmable &&= log.configs.cleanupPolicy.includes('delete');
+      isTrimmable &&= !hasUnlimitedRetention(log.configs);
     }
     return {
       id,
       name,
       sizeBytes,
       leaders,
+      configs: leaders[0]?.log.configs ?? configs,
       isTrimmable,
       hasOfflineRecords: leaders.length < largestLogs.size,
       hasStoppedCopy,

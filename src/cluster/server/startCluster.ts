@@ -33,6 +33,8 @@ export const developmentConfigs: Readonly<Record<string, string>> = {
   'metadata.max.retention.bytes': String(2 * 1024 * 1024),
 };
 
+import { getLimitMebibytes } from '../../base/messageLimit.ts';
+
 const mebibyte = 1024 * 1024;
 const standardAuthorizer = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 
@@ -133,7 +135,7 @@ async function startServer(options: ServerOptions, host: StartClusterHost): Prom
  * Returns the segment size. Space is freed one segment at a time, so a low limit needs segments
  * smaller than the usual 16 MiB.
  */
-function segmentBytes({ memoryLimitMebibytes, storage }: ServerOptions): number {
-  const limitMebibytes = Math.min(memoryLimitMebibytes, storage?.limitMebibytes ?? memoryLimitMebibytes);
+function segmentBytes(options: ServerOptions): number {
+  const limitMebibytes = getLimitMebibytes(options);
   return Math.min(16, Math.max(1, Math.floor(limitMebibytes / 64))) * mebibyte;
 }

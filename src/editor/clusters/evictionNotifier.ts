@@ -4,7 +4,7 @@ import type { ClusterStatus } from '../../services/clusters/embedded/clusterStat
 import { describeTrimmedTopic } from '../../services/clusters/embedded/describeUsage.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { showNotice } from '../common/showNotice.ts';
-import { clusterSection, readClusterSettings } from './settings.ts';
+import { clusterSection } from './settings.ts';
 
 export class EvictionNotifier {
   #hasNotified = false;
@@ -18,14 +18,10 @@ export class EvictionNotifier {
 }
 
 async function notify(text: string, isInMemory: boolean): Promise<void> {
-  const { memoryLimit, diskLimit } = readClusterSettings();
-  const sentences = [text];
-  if (memoryLimit !== undefined && diskLimit === undefined)
-    sentences.push(vscode.l10n.t('This limit also applies on disk, unless you set a disk limit.'));
   const keepOnDisk = vscode.l10n.t('Keep Cluster on Disk');
   const openSettings = vscode.l10n.t('Open Settings');
   const actions = isInMemory ? [keepOnDisk, openSettings] : [openSettings];
-  const choice = await showNotice('warning', sentences.join(' '), ...actions);
+  const choice = await showNotice('warning', text, ...actions);
   if (choice === keepOnDisk) await runCommand('eddy.cluster.keepOnDisk');
   else if (choice === openSettings)
     await vscode.commands.executeCommand('workbench.action.openSettings', `${clusterSection} limit`);

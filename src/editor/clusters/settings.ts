@@ -1,5 +1,6 @@
 /** Reads the `eddy.cluster.*` settings. */
 import * as vscode from 'vscode';
+import { getLimitMebibytes } from '../../base/messageLimit.ts';
 import type { DataPlace } from '../../services/clusters/embedded/savedDataStore.ts';
 import { type ClusterSettings, toServerOptions } from '../../services/clusters/embedded/serverOptions.ts';
 
@@ -28,8 +29,7 @@ export function readConfiguredPlace(): DataPlace {
 }
 
 export function readConfiguredLimitBytes(): number {
-  const { storage, memoryLimitMebibytes } = toServerOptions(readClusterSettings(), '');
-  return (storage?.limitMebibytes ?? memoryLimitMebibytes) * 2 ** 20;
+  return getLimitMebibytes(toServerOptions(readClusterSettings(), '')) * 2 ** 20;
 }
 
 /** Returns whether the cluster starts automatically. Always false in an untrusted workspace. */

@@ -1,5 +1,6 @@
 /** The validation and the defaults of the options of `startCluster`. */
 import assert from 'node:assert/strict';
+import { getLimitMebibytes } from '../../../src/base/messageLimit.ts';
 import type { ClusterOptions } from '../../../src/package/index.d.cts';
 import { parseClusterOptions } from '../../../src/package/serverOptions.ts';
 
@@ -59,11 +60,14 @@ describe('parseClusterOptions', () => {
 });
 
 describe('the diskLimit option', () => {
-  it('defaults to 10 GiB, unless only a memory limit is set', () => {
-    const limits = [{}, { memoryLimit: 64 }, { memoryLimit: 64, diskLimit: 128 }].map(
-      (options) => parseClusterOptions({ dataDirectory: 'data', ...options }).storage?.limitMebibytes,
+  it('defaults to 10 GiB, whatever the memory limit is', () => {
+    const limits = [{}, { memoryLimit: 64 }, { memoryLimit: 64, diskLimit: 128 }].map((options) =>
+      getLimitMebibytes({
+        memoryLimitMebibytes: 64,
+        storage: parseClusterOptions({ dataDirectory: 'data', ...options }).storage,
+      }),
     );
-    assert.deepEqual(limits, [10_240, undefined, 128]);
+    assert.deepEqual(limits, [10_240, 10_240, 128]);
   });
 
   it('requires a directory and at least 16 MiB', () => {

@@ -41,6 +41,7 @@ export const fetch = handler({
     }
     const { session } = openResult;
     const { epoch } = session;
+    broker.consumerFetches.record(context, session);
     const read = new FetchRead(broker, request, session, {
       maxBytes: Math.min(request.maxBytes, broker.quotaManager.maxBurstBytes(context)),
       includesLeaderHints: context.apiVersion >= leaderHintVersion,

@@ -64,6 +64,11 @@ export class LeaderSharePartition {
     return this.#host.getConfigs(this.groupId);
   }
 
+  /** The first offset whose delivery is not complete. Undefined until the state is loaded. */
+  get startOffset(): number | undefined {
+    return this.#sharePartition?.startOffset;
+  }
+
   /** The range of the log to read next. */
   get nextFetch(): { readonly offset: number; readonly upperBound: number } {
     const { log, lastStableOffset, highWatermark } = this.partition;

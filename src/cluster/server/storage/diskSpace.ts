@@ -1,4 +1,6 @@
 /** Measures the free disk space, so that a cluster neither starts on a full disk nor fills one. */
+
+import { defaultDiskLimitMebibytes } from '../../../base/messageLimit.ts';
 import { readFreeBytes } from '../../../base/readFreeBytes.ts';
 import { requireRoom } from '../../../base/requireRoom.ts';
 import { type DiskBudgetOptions, minFreeDiskBytes } from '../../broker/diskBudget.ts';
@@ -36,7 +38,8 @@ export function requireRoomForCopy(directory: string, sizeBytes: number): void {
 
 export function toDiskBudgetOptions({ directory, limitMebibytes }: StorageOptions): DiskBudgetOptions {
   return {
-    limitBytes: limitMebibytes === undefined ? undefined : limitMebibytes * mebibyte,
+    limitBytes: (limitMebibytes ?? defaultDiskLimitMebibytes) * mebibyte,
+    isDefaultLimit: limitMebibytes === undefined,
     readFreeBytes() {
       try {
         return readFreeBytes(directory);

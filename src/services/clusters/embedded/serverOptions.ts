@@ -3,7 +3,6 @@
  * settings file can contain anything. Pure.
  */
 import type { FlushPolicy, ServerOptions } from '../../../cluster/server/control.ts';
-import { withDiskLimit } from '../../project/diskLimit.ts';
 
 export interface ClusterSettings {
   readonly brokers: number;
@@ -38,8 +37,11 @@ export function toServerOptions(settings: ClusterSettings, dataDirectory: string
   const schemaRegistryPort = clamp(settings.schemaRegistryPort, 0, maxPort);
   const flush = settings.flush === 'always' ? 'always' : 'os';
   const memoryLimit = clampLimit(settings.memoryLimit);
-  const diskLimit = clampLimit(settings.diskLimit);
-  const storage = withDiskLimit({ directory: dataDirectory, flush }, { diskLimit, memoryLimit });
+  const storage = {
+    directory: dataDirectory,
+    flush,
+    limitMebibytes: clampLimit(settings.diskLimit),
+  } as const;
   return {
     ports: Array.from({ length: brokers }, (_, index) => (firstPort === 0 ? 0 : firstPort + index)),
     ...(schemaRegistryPort === 0 ? {} : { schemaRegistryPort }),

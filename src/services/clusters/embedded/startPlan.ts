@@ -147,9 +147,7 @@ function resolveOptions(sources: StartSources, previous?: ServerOptions): Server
     memoryFile: _memoryFile,
     ...retained
   } = previous ?? configured;
-  // The memory limit can also apply on disk, so both limits must come from the same settings.
-  const base: ServerOptions =
-    storage === undefined ? retained : { ...retained, storage, memoryLimitMebibytes };
+  const base: ServerOptions = storage === undefined ? retained : { ...retained, storage };
   if (file === undefined) return { ...base, topics: [], schemaRegistryPort, security: security.listener };
   const ifSet = <Value>(name: keyof ClusterSettings, value: Value): Value | undefined =>
     explicitSettings.has(name) ? value : undefined;

@@ -5,8 +5,8 @@ import type { MeasuredTopic } from '../../../../src/cluster/broker/storedTopics.
 
 const gibibyte = 2 ** 30;
 
-function measure(limit: number | undefined, free: number | undefined, stored = 3): DiskBudget {
-  const options = { limitBytes: limit && limit * gibibyte, readFreeBytes: () => free && free * gibibyte };
+function measure(limit: number, free: number | undefined, stored = 3): DiskBudget {
+  const options = { limitBytes: limit * gibibyte, readFreeBytes: () => free && free * gibibyte };
   const topic = { id: 'a', sizeBytes: stored * gibibyte } as MeasuredTopic;
   const budget = new DiskBudget(options, { nodeCount: 3, measure: () => [topic] }, () => 0);
   budget.measure();
@@ -47,9 +47,8 @@ describe('DiskBudget', () => {
     assert.equal(isGrowthLimited(budget), true);
   });
 
-  it('ignores the free space if it is unknown, or if the memory limit applies', () => {
+  it('ignores the free space if it is unknown', () => {
     assert.equal(isGrowthLimited(measure(10, undefined)), false);
-    assert.equal(isGrowthLimited(measure(undefined, 1)), false);
   });
 
   it('divides the spare space among the replicas', () => {

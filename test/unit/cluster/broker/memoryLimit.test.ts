@@ -176,7 +176,7 @@ describe('memory limit', () => {
 });
 
 describe('disk limit', () => {
-  function startOnDisk(diskLimitBytes: number | undefined): TestCluster {
+  function startOnDisk(diskLimitBytes: number): TestCluster {
     const test = TestCluster.started({
       memoryLimitBytes: limitBytes,
       diskBudget: { limitBytes: diskLimitBytes, readFreeBytes: () => undefined },
@@ -187,16 +187,37 @@ describe('disk limit', () => {
     return test;
   }
 
-  for (const diskLimitBytes of [2 * limitBytes, undefined]) {
-    it(`applies the ${diskLimitBytes ? 'disk' : 'memory'} limit to the stored messages`, () => {
-      const test = startOnDisk(diskLimitBytes);
-      assert.equal(fill(test, 'orders', 100)?.errorCode, 0);
-      const { sizeBytes } = test.replica(1, 'orders').log;
-      const ratio = sizeBytes / (diskLimitBytes ?? limitBytes);
-      assert.ok(ratio > 0.7 && ratio < 1, `${ratio}`);
-      assert.equal(test.cluster.memoryLimit.usage.heldBytes, sizeBytes);
+  it('replaces the memory limit', () => {
+    const test = startOnDisk(2 * limitBytes);
+    assert.equal(fill(test, 'orders', 100)?.errorCode, 0);
+    const { sizeBytes } = test.replica(1, 'orders').log;
+    const ratio = sizeBytes / (2 * limitBytes);
+    assert.ok(ratio > 0.7 && ratio < 1, `${ratio}`);
+    assert.equal(test.cluster.memoryLimit.usage.heldBytes, sizeBytes);
+  });
+
+  for (const isDefaultLimit of [true, false])
+    it(`${isDefaultLimit ? 'spares' : 'trims'} a store that starts above ${isDefaultLimit ? 'the default' : 'a chosen'} limit`, () => {
+      const earlier = startOnDisk(4 * limitBytes);
+      fill(earlier, 'orders', 80);
+      const test = new TestCluster({
+        openDisk: (nodeId) => earlier.cluster.disk(nodeId),
+        diskBudget: { limitBytes, isDefaultLimit, readFreeBytes: () => undefined },
+      });
+      test.cluster.start();
+      test.advance(20_000);
+      const { leader } = test.replica(1, 'orders');
+      const write = () => test.produce(leader, 'orders', [largeValue]);
+      const { errorCode, errorMessage } = write() ?? {};
+      assertError(errorCode, isDefaultLimit ? 'POLICY_VIOLATION' : 'NONE');
+      assert.equal(test.replica(leader, 'orders').log.logStartOffset === 0, isDefaultLimit);
+      if (!isDefaultLimit) return;
+      assert.match(errorMessage ?? '', /exceed the default disk limit of 8 MiB.*--disk-limit/);
+      assert.equal(setUpGroup(test).commit(), 0);
+      test.replica(leader, 'orders').dropBefore(70);
+      test.advance(1_000);
+      for (let count = 0; count < 60; count++) assertError(write()?.errorCode, 'NONE');
     });
-  }
 
   it('evicts nothing if a deletion has made room since the last measurement', () => {
     const test = startOnDisk(limitBytes);

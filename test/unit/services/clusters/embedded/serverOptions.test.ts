@@ -61,9 +61,17 @@ describe('server options', () => {
   it('enables persistence and fsync only when they are configured', () => {
     assert.equal(toServerOptions(defaults, directory).storage, undefined);
     const persistent = { ...defaults, persistence: 'workspace' } as const;
-    assert.deepEqual(toServerOptions(persistent, directory).storage, { directory, flush: 'os' });
+    assert.deepEqual(toServerOptions(persistent, directory).storage, {
+      directory,
+      flush: 'os',
+      limitMebibytes: undefined,
+    });
     const alwaysFlush = { ...persistent, flush: 'always' } as const;
-    assert.deepEqual(toServerOptions(alwaysFlush, directory).storage, { directory, flush: 'always' });
+    assert.deepEqual(toServerOptions(alwaysFlush, directory).storage, {
+      directory,
+      flush: 'always',
+      limitMebibytes: undefined,
+    });
     const invalid = { ...persistent, persistence: 'disk', flush: 7 } as unknown as typeof persistent;
     assert.equal(toServerOptions(invalid, directory).storage, undefined);
   });

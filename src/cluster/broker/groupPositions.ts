@@ -1,0 +1,142 @@
+/**
+ * Finds the messages that running groups still need, so that a limit does not delete them. A group needs a
+ * partition from its committed offset, or from its fetch offset if it has no commit there.
+ */
+import { addTo } from '../../base/multimap.ts';
+import type { Broker } from './broker.ts';
+import type { FetchPosition } from './fetch/consumerFetches.ts';
+import { offsetsTopicName } from './group/coordinatorPartition.ts';
+import type { GroupSnapshot } from './group/groupSnapshot.ts';
+import type { Partition } from './replica/partition.ts';
+import type { MeasuredTopic } from './storedTopics.ts';
+
+export interface GroupPosition {
+  /** Undefined while a coordinator is unavailable. Any group may then need any message. */
+  readonly groupId: string | undefined;
+  readonly offset: number;
+}
+
+/** The position of the slowest running group, by the partition's leader. */
+export type GroupPositions = ReadonlyMap<Partition, GroupPosition>;
+
+/** A running group that reads a partition. */
+interface Reader {
+  readonly group: GroupSnapshot;
+  committedOffset?: number;
+  /** The client ID of the member that owns the partition. */
+  clientId?: string;
+}
+
+export function findGroupPositions(
+  brokers: readonly Broker[],
+  topics: readonly MeasuredTopic[],
+): GroupPositions {
+  const positions = new Map<Partition, GroupPosition>();
+  const groups = listRunningGroups(brokers, topics);
+  if (groups === undefined) {
+    for (const leader of topics.flatMap(({ leaders }) => leaders))
+      positions.set(leader, { groupId: undefined, offset: 0 });
+    return positions;
+  }
+  if (groups.length === 0) return positions;
+  const fetches = indexFetches(brokers);
+  for (const [leader, readers] of findReaders(groups, topics)) {
+    const broker = brokers.find(({ nodeId }) => nodeId === leader.leader);
+    for (const reader of readers) {
+      const { groupId, kind } = reader.group;
+      const offset =
+        kind === 'share'
+          ? (broker?.shareGroups.partitions.find(groupId, leader.topic.id, leader.index)?.startOffset ?? 0)
+          : (reader.committedOffset ?? findFetchOffset(reader, readers, fetches.get(leader) ?? []));
+      if (offset < (positions.get(leader)?.offset ?? leader.highWatermark))
+        positions.set(leader, { groupId, offset });
+    }
+  }
+  return positions;
+}
+
+/** Returns undefined while a coordinator that may have groups is down or loading. */
+function listRunningGroups(
+  brokers: readonly Broker[],
+  topics: readonly MeasuredTopic[],
+): readonly GroupSnapshot[] | undefined {
+  const offsetsTopic = topics.find(({ name }) => name === offsetsTopicName);
+  if (offsetsTopic === undefined) return [];
+  if (offsetsTopic.hasOfflineRecords) return undefined;
+  const groups: GroupSnapshot[] = [];
+  for (const { leader, index } of offsetsTopic.leaders) {
+    const shard = brokers.find(({ nodeId }) => nodeId === leader)?.groups.findByPartition(index).shard;
+    if (shard === undefined) return undefined;
+    for (const group of shard.snapshotGroups()) if (group.members.length > 0) groups.push(group);
+  }
+  return groups;
+}
+
+function findReaders(
+  groups: readonly GroupSnapshot[],
+  topics: readonly MeasuredTopic[],
+): ReadonlyMap<Partition, readonly Reader[]> {
+  const leadersByTopic = new Map(
+    topics.map(({ name, leaders }) => [name, new Map(leaders.map((leader) => [leader.index, leader]))]),
+  );
+  const readersByLeader = new Map<Partition, Reader[]>();
+  for (const group of groups) {
+    const readers = new Map<Partition | undefined, Reader>();
+    for (const leader of [...listTopics(group)].flatMap((name) => [
+      ...(leadersByTopic.get(name)?.values() ?? []),
+    ])) {
+      const reader = { group };
+      readers.set(leader, reader);
+      addTo(readersByLeader, leader, reader);
+    }
+    for (const { topic, partition, offset } of group.offsets) {
+      const leader = leadersByTopic.get(topic)?.get(partition);
+      const reader = readers.get(leader);
+      // A consumer cannot continue at a deleted offset.
+      if (reader !== undefined && offset >= (leader?.log.logStartOffset ?? 0))
+        reader.committedOffset = offset;
+    }
+    for (const { clientId, assignment } of group.members) {
+      for (const { topic, partition } of assignment) {
+        const reader = readers.get(leadersByTopic.get(topic)?.get(partition));
+        if (reader !== undefined) reader.clientId = clientId;
+      }
+    }
+  }
+  return readersByLeader;
+}
+
+function listTopics({ members, offsets, state }: GroupSnapshot): ReadonlySet<string> {
+  const names = new Set(members.flatMap(({ subscription }) => subscription));
+  for (const { topic } of members.flatMap(({ assignment }) => assignment)) names.add(topic);
+  // The topics of a pattern are only in the assignments, which are incomplete during a rebalance.
+  if (state !== 'Stable') for (const { topic } of offsets) names.add(topic);
+  return names;
+}
+
+/** Returns the positions of the consumers by replica, starting with the most recent fetch. */
+function indexFetches(brokers: readonly Broker[]): ReadonlyMap<Partition, readonly FetchPosition[]> {
+  const fetches = new Map<Partition, FetchPosition[]>();
+  for (const { consumerFetches, image, replicas } of brokers) {
+    const positions = [...consumerFetches.listPositions(image)];
+    for (const position of positions.sort((left, right) => right.fetchedAtMs - left.fetchedAtMs)) {
+      const replica = replicas.find(position.topicId, position.partition);
+      if (replica !== undefined) addTo(fetches, replica, position);
+    }
+  }
+  return fetches;
+}
+
+/**
+ * A fetch names no group, and several groups can use one client ID. If n owners share the ID, the n most
+ * recent connections are theirs, and the slowest one counts. Older ones belong to previous owners.
+ */
+function findFetchOffset(
+  { clientId }: Reader,
+  readers: readonly Reader[],
+  fetches: readonly FetchPosition[],
+): number {
+  const ownerCount = readers.filter((reader) => reader.clientId === clientId).length;
+  const recent = fetches.filter((fetch) => fetch.clientId === clientId).slice(0, ownerCount);
+  return recent.length < ownerCount ? 0 : Math.min(...recent.map(({ offset }) => offset));
+}
