@@ -16,7 +16,7 @@ export function listMemoryFiles(memoryFile: string): readonly string[] {
 
 /**
  * Returns the path of an empty file that marks data which the user has saved, for example with Stop Cluster.
- * A pinned memory file does not expire.
+ * If a pinned file is damaged, the start fails instead of discarding it.
  */
 export function pinPath(memoryFile: string): string {
   return `${memoryFile}.pinned`;
@@ -30,9 +30,4 @@ export function backgroundPath(memoryFile: string): string {
 /** Returns the path to which a complete save moves before a save that lacks messages replaces it. */
 export function displacedPath(memoryFile: string): string {
   return `${memoryFile}.displaced`;
-}
-
-/** Returns the path of an empty file whose time shows when a running cluster last depended on the save. */
-export function lastUsePath(memoryFile: string): string {
-  return join(dirname(memoryFile), '.last-use');
 }

@@ -148,15 +148,10 @@ function savedDataRow(
   label = data.place === 'disk' ? l10n.t('On disk') : l10n.t('Saved'),
   hint = l10n.t('The next start restores the topics, messages, offsets, and schemas.'),
 ): TreeNode {
-  const tooltip = [describeSavedData(data, l10n), hint];
-  if (data.expires)
-    tooltip.push(
-      l10n.t('Eddy deletes this data one week after it was saved. Stop Cluster saves it permanently.'),
-    );
   return noticeNode(`saved ${data.place}`, {
     label,
     description: formatCounts(data, l10n) ?? l10n.t('message count unknown'),
-    tooltip: tooltip.join('\n'),
+    tooltip: `${describeSavedData(data, l10n)}\n${hint}`,
     icon: 'database',
   });
 }

@@ -6,13 +6,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { errorCode, errorMessage } from '../../../base/errors.ts';
-import {
-  displacedPath,
-  lastUsePath,
-  listMemoryFiles,
-  pinPath,
-  temporaryPath,
-} from '../../../base/memoryFilePaths.ts';
+import { displacedPath, listMemoryFiles, pinPath, temporaryPath } from '../../../base/memoryFilePaths.ts';
 import { readFreeBytes } from '../../../base/readFreeBytes.ts';
 import { renameSync, rmSync } from '../../../base/retryingFs.ts';
 import { retryWhileBusy } from '../../../base/retryWhileBusy.ts';
@@ -48,8 +42,6 @@ import { StorageError } from './storageError.ts';
 const saveTimeoutMs = 3_000;
 /** A save that the user has not requested leaves this much disk space free, or else half of it. */
 const reservedDiskBytes = 1024 * 1024 * 1024;
-/** A crash cannot record the last use of a save, so a running cluster records it at this interval. */
-const lastUseIntervalMs = 60_000;
 
 /** The recovered disks from which a cluster starts. */
 export interface InitialDisks {
@@ -81,7 +73,6 @@ export class MemoryFileStore {
   readonly #file: string;
   readonly #lock: DirectoryLock;
   readonly #log: LogFunction;
-  readonly #lastUseTimer = setInterval(() => this.#recordUse(), lastUseIntervalMs).unref();
   #backgroundSave: BackgroundSave | undefined;
 
   /**
@@ -182,9 +173,7 @@ export class MemoryFileStore {
    * @param cluster If undefined, nothing is saved.
    */
   async close(cluster?: ClosedCluster, options: CloseOptions = {}): Promise<void> {
-    clearInterval(this.#lastUseTimer);
     const discarded = this.#backgroundSave?.discard();
-    if (cluster === undefined) this.#recordUse();
     try {
       if (cluster !== undefined) this.#save(cluster, options);
       // The next holder of the lock uses the same file names.
@@ -194,16 +183,6 @@ export class MemoryFileStore {
       // Leave the lock file in place. At the next start, the leftover lock shows that the previous cluster
       // was not saved.
       this.#log(`the cluster was not saved: ${errorMessage(error)}`);
-    }
-  }
-
-  #recordUse(): void {
-    // A pinned save does not expire.
-    if (!this.hasSave || existsSync(pinPath(this.#file))) return;
-    try {
-      writeFileSync(lastUsePath(this.#file), '');
-    } catch (error) {
-      this.#log(`the last save may expire early: ${errorMessage(error)}`);
     }
   }
 
@@ -288,7 +267,7 @@ function commitTemporaryFile(file: string): void {
 function deleteSave(file: string, log: LogFunction): void {
   writeSaveSummary(dirname(file), undefined);
   // Delete the older file first, so that an interruption does not leave only outdated data.
-  removeFiles([pinPath(file), ...listMemoryFiles(file).toReversed(), lastUsePath(file)], log);
+  removeFiles([pinPath(file), ...listMemoryFiles(file).toReversed()], log);
 }
 
 function removeFiles(paths: readonly string[], log: LogFunction): void {

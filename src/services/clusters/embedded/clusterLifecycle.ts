@@ -13,7 +13,7 @@ import {
   type LifecycleStep,
   lifecycleTable,
 } from './lifecycleTable.ts';
-import { type RunTracker, removeExpiredMemoryFiles } from './runTracker.ts';
+import type { RunTracker } from './runTracker.ts';
 import {
   type DataPlace,
   dataPlaces,
@@ -188,7 +188,7 @@ export class ClusterLifecycle {
       if (signal.aborted || this.#embedded.state.kind !== 'running') return;
       if (!(await this.#host.confirmPartialSave(errorMessage(error)))) return;
       await this.#embedded.stop(true);
-      // If the disk has no space for the pin, the view shows that the data expires.
+      // The disk may have no space for the pin. The save is usable without it.
       await this.#store.pin().catch(() => {});
     }
     await this.#tracker.markEnded();
@@ -210,8 +210,6 @@ export class ClusterLifecycle {
     if (this.#embedded.state.kind !== 'running') return;
     // After a failure the file stays in place, and the next start tries again.
     await this.#rescueDisplacedSave().catch(() => {});
-    // This comes last, because the view has reported this workspace's file as saved, however old it is.
-    await removeExpiredMemoryFiles(this.#paths.memoryFile);
   }
 
   /** Moves the saved data to the configured place. Returns its place, or undefined if the user cancels. */
@@ -233,8 +231,6 @@ export class ClusterLifecycle {
       await this.#requireUnlocked(signal);
       await this.#rescueDisplacedSave();
       if (configured !== undefined) {
-        // An interrupted move can leave a copy without a pin, which would expire.
-        if (chosen === 'memory') await this.#store.pin();
         const names = await this.#store.moveToSnapshots(chosen === target ? other.place : target);
         for (const name of names) this.#host.notify({ kind: 'snapshotAdded', name });
       }

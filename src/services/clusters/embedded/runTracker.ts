@@ -2,15 +2,13 @@
  * Tracks the running cluster across window reloads. The cluster is saved whenever its window closes, because
  * VS Code does not distinguish a reload from closing.
  *
- * If the window reopens soon, the cluster starts automatically. Otherwise the user starts it. A memory file
- * is deleted a week after its last use, unless it is pinned.
+ * If the window reopens soon, the cluster starts automatically. Otherwise the user starts it.
  */
 
-import { existsSync } from 'node:fs';
-import { readdir, rm, stat } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { stat } from 'node:fs/promises';
+import { join } from 'node:path';
 import { lockFileName } from '../../../base/lockHolder.ts';
-import { backgroundPath, lastUsePath, listMemoryFiles, pinPath } from '../../../base/memoryFilePaths.ts';
+import { listMemoryFiles } from '../../../base/memoryFilePaths.ts';
 import { readSaveSummary } from '../../../base/saveSummary.ts';
 import type { StateStorage } from '../../../base/stateStorage.ts';
 import type { ServerOptions } from '../../../cluster/server/control.ts';
@@ -23,7 +21,6 @@ import { getDataPlace, getPlaceDirectory } from './savedDataStore.ts';
  * VS Code update or a reboot.
  */
 const autoRestoreMs = 10 * 60_000;
-const maxFileAgeMs = 7 * 24 * 60 * 60_000;
 /** Earlier versions stored only in-memory clusters under this key. */
 const storageKey = 'eddy.cluster.inMemory';
 const configuredPortsKey = 'eddy.cluster.configuredPorts';
@@ -137,40 +134,6 @@ export class RunTracker {
     if (savedAtMs === undefined || summary?.cause === 'stop') return 'none';
     return Date.now() - savedAtMs < autoRestoreMs ? 'fresh' : 'none';
   }
-}
-
-/**
- * Deletes expired memory files (saved in-memory clusters) in all workspaces, because some workspaces are
- * never opened again.
- * @param file the memory file of any workspace
- */
-export async function removeExpiredMemoryFiles(file: string): Promise<void> {
-  const [name, storage] = [basename(dirname(file)), dirname(dirname(file))];
-  const workspacesDirectory = dirname(dirname(storage));
-  const workspaceNames = await readdir(workspacesDirectory).catch(() => []);
-  await Promise.all(
-    workspaceNames.map(async (workspace) => {
-      const memoryFile = join(workspacesDirectory, workspace, basename(storage), name, basename(file));
-      if (existsSync(pinPath(memoryFile))) return;
-      if (await isInRecentUse(dirname(memoryFile))) return;
-      // The files expire together, because an older one can be the only complete save.
-      // A displaced save never expires, because version 0.5 removed its pin when it displaced it.
-      const paths = [...listMemoryFiles(memoryFile), lastUsePath(memoryFile), backgroundPath(memoryFile)];
-      const times = await Promise.all(paths.map(readModifiedMs));
-      if (times.some((time) => time !== undefined && Date.now() - time <= maxFileAgeMs)) return;
-      for (const path of paths.filter((_, index) => times[index] !== undefined)) {
-        // A file of another workspace must not prevent this start. The next start tries again.
-        await rm(path, { force: true }).catch(() => {});
-      }
-    }),
-  );
-}
-
-/** The save of a cluster that runs, or that has crashed after a recent start, is needed however old it is. */
-async function isInRecentUse(directory: string): Promise<boolean> {
-  const lockedAtMs = await readModifiedMs(join(directory, lockFileName));
-  if (lockedAtMs === undefined) return false;
-  return Date.now() - lockedAtMs <= maxFileAgeMs || (await isLockedByOtherProcess(directory));
 }
 
 /** Returns undefined if the file does not exist. */

@@ -20,8 +20,6 @@ export interface SavedData {
   readonly place: DataPlace;
   /** Undefined after a crash, and for the data of version 0.4 and earlier. */
   readonly summary: SaveSummary | undefined;
-  /** True if the data is deleted after a week, because only a closing window has saved it. */
-  readonly expires: boolean;
 }
 
 export const dataPlaces: readonly DataPlace[] = ['memory', 'disk'];
@@ -54,13 +52,12 @@ export class SavedDataStore {
     for (const place of dataPlaces) {
       if (!(await this.#hasData(place))) continue;
       const summary = await readSaveSummary(getPlaceDirectory(this.#paths, place));
-      const expires = place === 'memory' && !existsSync(pinPath(this.#paths.memoryFile));
-      found.push({ place, summary, expires });
+      found.push({ place, summary });
     }
     return found;
   }
 
-  /** Protects the memory file from expiry, if there is one. */
+  /** Marks the memory file as saved by the user, if there is one. */
   async pin(): Promise<void> {
     if (await this.#hasData('memory')) await writeFile(pinPath(this.#paths.memoryFile), '');
   }

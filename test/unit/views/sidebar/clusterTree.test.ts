@@ -386,7 +386,7 @@ describe('cluster tree', () => {
   });
 
   it("shows the project of an attached cluster, and this window's pending changes and saved data", () => {
-    const savedData = [{ place: 'memory', summary: undefined, expires: true }] as const;
+    const savedData = [{ place: 'memory', summary: undefined }] as const;
     const tree = buildTree({
       status: {
         kind: 'attached',
@@ -402,7 +402,7 @@ describe('cluster tree', () => {
     assert.equal(view.description, 'shop · node · 127.0.0.1:9092');
     assert.equal(pending?.view.label, 'Pending changes: 1');
     assert.equal(saved?.view.label, "This window's data is kept");
-    assert.match(String(saved?.view.tooltip), /To return to it.*\nEddy deletes this data one week/);
+    assert.match(String(saved?.view.tooltip), /To return to it/);
   });
 
   it('reports that the attached cluster stopped and offers to start the embedded one', () => {

@@ -11,8 +11,8 @@ import { buildTree } from './buildTree.ts';
 import { l10n } from './support.ts';
 
 const summary = { savedAtMs: 0, cause: 'stop', counts: { topics: 1, messages: 1200 } } as const;
-const inMemory: SavedData = { place: 'memory', summary, expires: false };
-const onDisk: SavedData = { place: 'disk', summary: undefined, expires: false };
+const inMemory: SavedData = { place: 'memory', summary };
+const onDisk: SavedData = { place: 'disk', summary: undefined };
 const conflict: PortConflict = { port: 9092, owner: 'java', explanation: 'In use.', isFixed: false };
 
 function listRows(status: Omit<StoppedStatus, 'kind'>): readonly (string | undefined)[][] {
@@ -63,13 +63,6 @@ describe('stoppedClusterRows', () => {
     assert.equal(buildTree({ status }).length, 1);
     const [, lastSave] = buildTree({ status: { ...status, hasLostChanges: true } });
     assert.equal(lastSave?.view.label, `Data from ${l10n.dateTime(0)}`);
-  });
-
-  it('mentions the expiry only for data that expires', () => {
-    for (const expires of [true, false]) {
-      const [, row] = stoppedClusterRows({ kind: 'stopped', savedData: [{ ...inMemory, expires }] }, l10n);
-      assert.equal(row?.view.tooltip?.includes('one week'), expires);
-    }
   });
 
   it('shows a port conflict with its choices above the saved data', () => {

@@ -1,6 +1,6 @@
 /** Tests the automatic save with real brokers and files. The tests run its checks instead of its timer. */
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync, renameSync, utimesSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { mock } from 'node:test';
@@ -10,7 +10,6 @@ import { readSaveSummary } from '../../../../../src/base/saveSummary.ts';
 import { autoSaveCheckIntervalMs } from '../../../../../src/cluster/server/storage/autoSave.ts';
 import { deleteTopicsApi } from '../../../../../src/formats/protocol/messages/deleteTopics.ts';
 import { toSnapshotPath } from '../../../../../src/services/clusters/embedded/dataPaths.ts';
-import { removeExpiredMemoryFiles } from '../../../../../src/services/clusters/embedded/runTracker.ts';
 import { connectRaw } from '../../../../bench/rawConnection.ts';
 import { until } from '../../../../storedData/rawClient.ts';
 import { temporaryDirectory } from '../../../../unit/cluster/server/storage/temporaryDirectory.ts';
@@ -77,7 +76,7 @@ describe('the automatic save of a cluster in memory', () => {
 
   const readSummary = () => readSaveSummary(dirname(file));
 
-  it('restores messages and offsets after a crash, reports the crash, and still expires', async () => {
+  it('restores messages and offsets after a crash, and reports the crash', async () => {
     await startAndPublish();
     await window.client.commit('billing', 'orders', 1);
     await pause();
@@ -85,7 +84,6 @@ describe('the automatic save of a cluster in memory', () => {
     await crashAndStart();
     assert.deepEqual(await window.client.read('orders'), ['0:a']);
     assert.equal(await window.client.committed('billing', 'orders'), 1);
-    assert.equal(window.lifecycle.savedData[0]?.expires, true);
   });
 
   it('does not save an unused cluster, but saves a new topic', async () => {
@@ -213,11 +211,6 @@ describe('the automatic save of a cluster in memory', () => {
     writeFileSync(backgroundPath(file), 'half a file');
     await crashAndStart();
     assert.deepEqual(await window.client.read('orders'), ['0:a']);
-    assert.ok(!existsSync(backgroundPath(file)));
-    await window.run('close');
-    writeFileSync(backgroundPath(file), 'half a file');
-    for (const path of [file, backgroundPath(file)]) utimesSync(path, 0, 0);
-    await removeExpiredMemoryFiles(file);
     assert.ok(!existsSync(backgroundPath(file)));
   });
 

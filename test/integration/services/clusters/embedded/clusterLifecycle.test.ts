@@ -7,13 +7,11 @@ import {
   renameSync,
   rmSync,
   truncateSync,
-  utimesSync,
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { writeSaveSummary } from '../../../../../src/base/saveSummary.ts';
 import { toSnapshotPath } from '../../../../../src/services/clusters/embedded/dataPaths.ts';
-import { removeExpiredMemoryFiles } from '../../../../../src/services/clusters/embedded/runTracker.ts';
 import {
   type DataPlace,
   dataPlaces,
@@ -80,8 +78,8 @@ describe('ClusterLifecycle', () => {
         assert.deepEqual(await window.reload(), []);
         const [saved] = window.lifecycle.savedData;
         assert.deepEqual(
-          [window.lifecycle.state, saved?.place, saved?.expires, saved?.summary?.counts],
-          ['stopped', place, false, { topics: 1, messages: 2 }],
+          [window.lifecycle.state, saved?.place, saved?.summary?.counts],
+          ['stopped', place, { topics: 1, messages: 2 }],
         );
         assert.deepEqual(await window.run('start'), []);
         await assertRuns(place, ['0:a', '1:b']);
@@ -203,15 +201,6 @@ describe('ClusterLifecycle', () => {
     await assertRuns('disk');
   });
 
-  it('does not expire the data that the user has stopped', async () => {
-    await startWith('memory');
-    await window.run('stop');
-    utimesSync(window.paths.memoryFile, 0, 0);
-    await removeExpiredMemoryFiles(window.paths.memoryFile);
-    await window.run('start');
-    await assertRuns('memory');
-  });
-
   it('resumes a cluster on disk after a crash, but not long after its window has closed', async () => {
     await startWith('disk');
     await window.run('restart');
@@ -252,7 +241,7 @@ describe('ClusterLifecycle', () => {
     window.choices.partialSave = true;
     await faults.withFullDisk(tooFewBytes, () => window.run('stop'));
     const [saved] = window.lifecycle.savedData;
-    assert.deepEqual([saved?.expires, saved?.summary?.counts], [false, undefined]);
+    assert.deepEqual([saved?.place, saved?.summary?.counts], ['memory', undefined]);
     assert.match((await window.run('start')).join(), /^lost: orders: the oldest message was not saved/);
   });
 

@@ -1,12 +1,8 @@
 /** Tests which save of an in-memory cluster remains after a crash, a reset or a closing window. */
 import assert from 'node:assert/strict';
-import { existsSync, rmSync, utimesSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { mock } from 'node:test';
-import { lastUsePath } from '../../../../../src/base/memoryFilePaths.ts';
-import { MemoryFileStore } from '../../../../../src/cluster/server/storage/memoryFileStore.ts';
+import { existsSync, mkdirSync, utimesSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
 import { toSnapshotPath } from '../../../../../src/services/clusters/embedded/dataPaths.ts';
-import { removeExpiredMemoryFiles } from '../../../../../src/services/clusters/embedded/runTracker.ts';
 import { unpack } from '../../../../storedData/packed.ts';
 import { temporaryDirectory } from '../../../../unit/cluster/server/storage/temporaryDirectory.ts';
 import { useFileSystemDoubles } from '../../../../unit/fileSystemDoubles.ts';
@@ -38,7 +34,7 @@ describe('the last save of a cluster in memory', () => {
     assert.deepEqual(await window.run('start'), []);
   }
 
-  it('survives a crash after a reload, and does not expire while its cluster runs', async () => {
+  it('survives a crash after a reload', async () => {
     await publishAndReload();
     utimesSync(window.paths.memoryFile, 0, 0);
     await crashAndStart();
@@ -46,27 +42,21 @@ describe('the last save of a cluster in memory', () => {
     assert.deepEqual(await window.client.read('orders'), ['0:a']);
   });
 
-  for (const ending of ['crash', 'failure']) {
-    it(`expires a week after the ${ending} of a long run, not after its start`, async () => {
-      await publishAndReload();
-      await window.run('close');
-      const file = window.paths.memoryFile;
-      utimesSync(file, 0, 0);
-      const intervals = mock.method(globalThis, 'setInterval');
-      const store = await MemoryFileStore.open(file, [1], () => {}).finally(() => intervals.mock.restore());
-      if (ending === 'failure') await store?.close();
-      else {
-        intervals.mock.calls.at(-1)?.arguments[0]?.();
-        rmSync(join(dirname(file), '.lock'));
-      }
-      await removeExpiredMemoryFiles(file);
-      assert.ok(existsSync(file));
-      await store?.close();
-      utimesSync(lastUsePath(file), 0, 0);
-      await removeExpiredMemoryFiles(file);
-      assert.ok(!existsSync(file));
-    });
-  }
+  it('survives a start in another workspace, however old it is', async () => {
+    const { memoryFile } = window.paths;
+    const storage = dirname(dirname(memoryFile));
+    const otherFile = join(
+      dirname(dirname(storage)),
+      'holiday',
+      basename(storage),
+      relative(storage, memoryFile),
+    );
+    mkdirSync(dirname(otherFile), { recursive: true });
+    writeFileSync(otherFile, 'a save');
+    utimesSync(otherFile, 0, 0);
+    await window.run('start');
+    assert.ok(existsSync(otherFile));
+  });
 
   it('has the topics but not the messages after a reset', async () => {
     window.settings.brokers = 3;
@@ -133,7 +123,6 @@ describe('the last save of a cluster in memory', () => {
       await crashAndStart();
       assert.deepEqual(await window.client.read('orders'), ['0:a', '1:b']);
       assert.deepEqual(await window.client.configs('orders'), { 'retention.ms': '-1' });
-      assert.equal(window.lifecycle.savedData[0]?.expires, ending === 'close');
     });
   }
 });

@@ -4,14 +4,11 @@
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, renameSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { displacedPath, temporaryPath } from '../../../../../src/base/memoryFilePaths.ts';
+import { temporaryPath } from '../../../../../src/base/memoryFilePaths.ts';
 import { writeSaveSummary } from '../../../../../src/base/saveSummary.ts';
 import type { ServerOptions } from '../../../../../src/cluster/server/control.ts';
 import { resolveDataPaths } from '../../../../../src/services/clusters/embedded/dataPaths.ts';
-import {
-  RunTracker,
-  removeExpiredMemoryFiles,
-} from '../../../../../src/services/clusters/embedded/runTracker.ts';
+import { RunTracker } from '../../../../../src/services/clusters/embedded/runTracker.ts';
 import { temporaryDirectory } from '../../../cluster/server/storage/temporaryDirectory.ts';
 
 const hourSeconds = 60 * 60;
@@ -92,25 +89,5 @@ describe('RunTracker', () => {
     utimesSync(join(directory, '.lock'), startedAt, startedAt);
     writeFileSync(temporaryPath(snapshotPath('a')), 'part');
     assert.deepEqual(await createTracker().findPrevious(), { kind: 'lost' });
-  });
-
-  it('keeps a complete save when the partial save that has displaced it expires', async () => {
-    const displaced = displacedPath(snapshotPath('b'));
-    save('b', 9 * 24 * hourSeconds);
-    renameSync(snapshotPath('b'), displaced);
-    save('b', 5);
-    await removeExpiredMemoryFiles(snapshotPath('a'));
-    assert.ok(existsSync(displaced));
-    save('b', 8 * 24 * hourSeconds);
-    await removeExpiredMemoryFiles(snapshotPath('a'));
-    assert.ok(!existsSync(snapshotPath('b')));
-    assert.ok(existsSync(displaced));
-  });
-
-  it('deletes snapshots older than a week in all workspaces', async () => {
-    save('a', 6 * 24 * hourSeconds);
-    save('b', 8 * 24 * hourSeconds);
-    await removeExpiredMemoryFiles(snapshotPath('a'));
-    assert.deepEqual([existsSync(snapshotPath('a')), existsSync(snapshotPath('b'))], [true, false]);
   });
 });
