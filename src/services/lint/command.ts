@@ -17,6 +17,7 @@ import { TopicOrigins } from '../../analysis/workspace/model/topicOrigins.ts';
 import { buildWorkspaceModel } from '../../analysis/workspace/model/workspaceModel.ts';
 import { errorCode, UsageError } from '../../base/errors.ts';
 import { ProgressLine } from '../../base/progressLine.ts';
+import { escapeUnprintable } from '../../base/textWidth.ts';
 import type { FindingSeverity } from '../../formats/naming/convention.ts';
 import { NameLinter } from '../../formats/naming/nameLinter.ts';
 import type { TopicUsage } from '../../formats/naming/usage.ts';
@@ -69,7 +70,7 @@ export async function runLintCommand(
   try {
     const request = readLintArguments(args);
     const { paths, format, all, failOn, isStrict, service, writesBaseline, suggestsConvention } = request;
-    const writeNote = (text: string): void => writeError(`eddy: ${text}\n`);
+    const writeNote = (text: string): void => writeError(`eddy: ${escapeUnprintable(text)}\n`);
     const startMs = performance.now();
     const scanner = openScanner(request.usesCache);
     const progressLine = showsProgress ? new ProgressLine(writeError) : undefined;
@@ -113,7 +114,7 @@ export async function runLintCommand(
       for (const text of await describeSkippedCheckouts(folder, result.fileCount)) writeNote(text);
     for (const text of await describeUnusedEntries(targets)) writeNote(text);
     for (const { path, detail } of report.unreadableTargets)
-      writeError(`eddy: cannot read ${path}, so it was not checked: ${detail ?? ''}\n`);
+      writeNote(`cannot read ${path}, so it was not checked: ${detail ?? ''}`);
     if (report.unreadableTargets.length > 0) return 3;
     if (printsProposal) return 0;
     const hasAdvice = format === 'text';
@@ -123,7 +124,7 @@ export async function runLintCommand(
     return findings.some(({ severity }) => severityRank(severity) >= failOn) ? 1 : 0;
   } catch (error) {
     if (error instanceof UsageError || error instanceof NamingConfigError) {
-      writeError(`eddy: ${error.message}\n`);
+      writeError(`eddy: ${error.message.replace(/[^\n]+/g, escapeUnprintable)}\n`);
       return 2;
     }
     writeError(`eddy: internal error: ${describeError(error)}\n`);

@@ -90,14 +90,22 @@ function javaNotes({ login }: ClientAccess): readonly string[] {
 }
 
 function jaasConfig(login: PasswordLogin | TokenLogin): string {
-  const quoted = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`;
   const module = (name: string, options: string): string =>
     `org.apache.kafka.common.security.${name}LoginModule required ${options};`;
-  const user = quoted(login.username);
+  const user = quoteForJaas(login.username);
   if (login.mechanism === 'OAUTHBEARER')
     return module('oauthbearer.OAuthBearer', `unsecuredLoginStringClaim_sub=${user}`);
-  const options = `username=${user} password=${quoted(login.password)}`;
+  const options = `username=${user} password=${quoteForJaas(login.password)}`;
   return module(login.mechanism === 'PLAIN' ? 'plain.Plain' : 'scram.Scram', options);
+}
+
+/**
+ * Uses the octal escapes of JAAS for control characters, and for the `$` of `${`. Spring would replace that
+ * as a placeholder, and has no escape for it before version 6.2.
+ */
+function quoteForJaas(text: string): string {
+  const toOctal = (character: string): string => `\\${character.charCodeAt(0).toString(8).padStart(3, '0')}`;
+  return `"${text.replace(/["\\]/g, '\\$&').replace(/\p{Cc}|\$(?=\{)/gu, toOctal)}"`;
 }
 
 /** Escapes non-ASCII characters, because Java reads the file as ISO 8859-1. */

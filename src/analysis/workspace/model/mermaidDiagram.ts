@@ -34,5 +34,5 @@ export function formatMermaidDiagram(topics: readonly ServiceTopic[]): string {
 
 /** Quotes a label, and replaces characters that are special in Mermaid or HTML with numeric entities. */
 function quoteLabel(text: string): string {
-  return `"${text.replace(/["#&<>`]/g, (character) => `#${character.charCodeAt(0)};`)}"`;
+  return `"${text.replace(/["#&<>`\p{Cc}]/gu, (character) => `#${character.charCodeAt(0)};`)}"`;
 }

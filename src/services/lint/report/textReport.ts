@@ -1,6 +1,7 @@
 /** Formats the report as plain text: one line per finding in the style of a compiler, and then a summary. */
 
 import type { SkippedFile, SkipReason } from '../../../analysis/workspace/files/walk.ts';
+import { escapeUnprintable } from '../../../base/textWidth.ts';
 import type { FindingSeverity } from '../../../formats/naming/convention.ts';
 import type { CheckedName, LintReport } from './lintReport.ts';
 
@@ -23,7 +24,9 @@ const plurals: Readonly<Record<FindingSeverity, readonly [one: string, many: str
 /** Formats the report. If `all` is set, names without findings also get a line. */
 export function formatTextReport(report: LintReport, all: boolean): string {
   const lines = report.names.flatMap((checked) => formatFindings(checked, all));
-  return [...lines, formatSummary(report), ...formatSkippedLines(report)].map((line) => `${line}\n`).join('');
+  return [...lines, formatSummary(report), ...formatSkippedLines(report)]
+    .map((line) => `${escapeUnprintable(line)}\n`)
+    .join('');
 }
 
 /** Lists the skipped files with one line per reason, so that no file is skipped silently. */

@@ -1,4 +1,5 @@
 /** Imports the brokers' SASL users, and reports the security settings that Eddy does not take over. */
+import { unquote } from '../../savedClusters/import/jaas.ts';
 import { isSasl } from './describeAddresses.ts';
 import { harmless } from './harmless.ts';
 import { readMountedFiles } from './mountedFiles.ts';
@@ -10,8 +11,9 @@ import { unknownText } from './variables.ts';
 type Login = readonly [user: string, password: string];
 
 const maxUsers = 100;
-/** An entry of PlainLoginModule. A shell script can escape its quotes. */
-const jaasUser = /\buser_([\w.@-]{1,100}) ?= ?\\?"([^"\\\n]{0,200})\\?"/g;
+/** An entry of PlainLoginModule. A shell script can escape its quotes. The password is optional. */
+const jaasUser =
+  /\buser_([\w.@-]{1,100}) ?= ?(?=\\?")(?:(?:("(?:\\.|[^"\\\n]){0,200}")|\\"([^"\\\n]{0,200})\\")(?=[\s;'"\\]|$))?/g;
 const scramUser = /\[name=([\w.@-]{1,100}),password=([^\]\n]{0,200})\]/g;
 
 /**
@@ -78,13 +80,24 @@ const isKnown = (text: string) => text !== '' && !text.includes(unknownText) && 
 
 function listLogins(broker: ClassifiedService, project: ProjectFolder): readonly Login[] {
   const match = (texts: readonly string[]) =>
-    texts
-      .flatMap((text) => [...text.matchAll(jaasUser), ...text.matchAll(scramUser)])
-      .map(([, user = '', password = '']): Login => [user, password]);
+    texts.flatMap((text) => [
+      ...listJaasLogins(text),
+      ...Array.from(text.matchAll(scramUser), ([, user = '', password = '']): Login => [user, password]),
+    ]);
   // Commands have the values from `.env` filled in, so only their user names are safe to use.
   const inCommands = match(broker.commands.flat()).map(([user]): Login => [user, unknownText]);
   const written = match([...broker.literalEnvironment.values(), ...readMountedFiles(broker, project)]);
   return [...written, ...inCommands, ...listBitnamiLogins(broker)];
+}
+
+function listJaasLogins(text: string): readonly Login[] {
+  const isJaasFile = /\bKafkaServer\s*\{/.test(text);
+  return Array.from(text.matchAll(jaasUser), ([, user = '', quoted, plain]): Login => {
+    if (quoted === undefined) return [user, plain ?? unknownText];
+    // Outside a JAAS file, a shell or a properties file may consume one level of backslashes.
+    const isAmbiguous = !isJaasFile && /\\[^"]/.test(quoted);
+    return [user, isAmbiguous ? unknownText : unquote(quoted)];
+  });
 }
 
 function listBitnamiLogins({ environment, literalEnvironment }: ClassifiedService): readonly Login[] {

@@ -49,7 +49,7 @@ const escapes: Readonly<Record<string, string>> = {
 };
 
 /** An escape sequence can also have up to three octal digits, as in Java. */
-function unquote(text: string): string {
+export function unquote(text: string): string {
   if (/^[“”„‘’‚]./.test(text)) return text.slice(1, -1);
   if (!/^["']/.test(text)) return text;
   return text

@@ -57,6 +57,17 @@ describe('eddy lint', () => {
     assert.deepEqual([names.length, incomplete, json.stderr], [1, [toOutputPath('a.ts')], warning]);
   });
 
+  it("escapes the control characters of a folder's name in a pipe", async function () {
+    // Windows allows no control characters in a name.
+    if (process.platform === 'win32') this.skip();
+    folder.write({ 'a\x1b[2J\nb/a.ts': producerSource('Bad_Name'), 'a\x1b[2J\nb/b.ts': '\0\0\0' });
+    for (const format of ['text', 'mermaid', 'asyncapi', 'json', 'sarif']) {
+      const { stdout, stderr } = await lint('--all', `--format=${format}`, folder.root);
+      assert.ok(!`${stdout}${stderr}`.includes('\x1b'), format);
+      if (format === 'text') assert.ok(stdout.includes('a\\u001b[2J\\nb/a.ts:'), stdout);
+    }
+  });
+
   it('checks the current folder, and lists its topics on a terminal until it has a convention', async () => {
     folder.write({
       'shop/package.json': '{}',

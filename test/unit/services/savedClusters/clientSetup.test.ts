@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { generateClientSetup } from '../../../../src/services/savedClusters/clientSetup.ts';
 import { importCluster } from '../../../../src/services/savedClusters/import/clientProperties.ts';
+import { readJaas } from '../../../../src/services/savedClusters/import/jaas.ts';
 import { readProperties } from '../../../../src/services/savedClusters/import/propertiesFile.ts';
 
 const bootstrapServers = ['127.0.0.1:9092', '127.0.0.1:9093'];
@@ -28,6 +29,14 @@ describe('generateClientSetup', () => {
       [connection.protocol, connection.username, secrets.password],
       ['SASL_SSL', specialCredentials.username, specialCredentials.password],
     );
+  });
+
+  it('leaves Spring no placeholder and YAML no line break in a password', () => {
+    const login = { mechanism: 'PLAIN', username: 'app', password: `$1$${'{a:b}'}\n7` } as const;
+    const yaml = generateClientSetup('spring', { bootstrapServers, login });
+    const [, jaas = ''] = /sasl\.jaas\.config: '(.*)'\n/.exec(yaml) ?? [];
+    assert.doesNotMatch(jaas, /\$\{/);
+    assert.equal(readJaas(jaas)?.options.get('password'), login.password);
   });
 
   it('includes the schema registry for Java and Spring', () => {

@@ -275,6 +275,16 @@ describe('the SASL users of an import', () => {
     assert.deepEqual(users, { ann: 'one', bob: 'two' });
   });
 
+  it('reads the escapes of a password, or names its user if they are ambiguous', async () => {
+    const jaas = String.raw`user_ann="o\"ne" user_cat=\"three\" user_dan="f\\"our" user_eve="fi\\ve";`;
+    const { content, warnings } = await importServices(
+      { kafka: secured(jaas, { volumes: ['./jaas.conf:/jaas.conf'] }) },
+      { 'jaas.conf': String.raw`KafkaServer { user_bob="t\"w\\o"; };` },
+    );
+    assert.deepEqual(content.users, { ann: 'o"ne', cat: 'three', bob: 't"w\\o' });
+    assert.match(warnings, /\(dan, eve\) will fail/);
+  });
+
   it('copies no password from .env, and names the user whose login fails', async () => {
     const result = await importServices(
       { kafka: secured('user_ann="one" user_bob="$BOB";') },
