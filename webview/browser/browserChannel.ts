@@ -9,6 +9,7 @@ import { pageLifetime } from '../page/lifetime.ts';
 import { asFields, stringOr } from '../page/saved.ts';
 import { schedule, sending } from '../publish/publishState.ts';
 import { hostState, largeValue, pageState, reconnectWarning, token } from './browserStorage.ts';
+import { restoreDrafts, storeDrafts } from './closedDrafts.ts';
 import { followSystemTheme } from './followSystemTheme.ts';
 import { HostCalls } from './hostCalls.ts';
 import { HostSocket, type SocketState, type SocketStatus } from './hostSocket.ts';
@@ -27,10 +28,13 @@ export class BrowserChannel implements HostChannel {
   #listener: (message: unknown) => void = () => undefined;
   /** The parts of the Publish form's large value. The tab stores it, so that it outlives the server. */
   #largeValue = '';
+  /** True if the end of the connection has cancelled work that showed its progress. */
+  #hasLostWork = false;
 
   constructor() {
     followSystemTheme();
     takeToken();
+    restoreDrafts();
     effect(() => {
       const status = this.#socket.status.value;
       untracked(() => this.#onStatus(status));
@@ -42,7 +46,14 @@ export class BrowserChannel implements HostChannel {
     });
     // The browser does not reload the page when the user pastes a link that differs only in its fragment.
     window.addEventListener('popstate', () => takeToken() && this.#socket.connect());
-    window.addEventListener('beforeunload', (event) => canReload() || event.preventDefault());
+    window.addEventListener(
+      'beforeunload',
+      (event) => (canReload() && storeDrafts()) || event.preventDefault(),
+    );
+    window.addEventListener('pagehide', () => {
+      storeDrafts();
+      reconnectWarning.write(reconnectWarning.read() ?? this.#describeReload());
+    });
     this.#sendHostState();
     this.#sendVisibility();
     this.#socket.connect();
@@ -127,11 +138,29 @@ export class BrowserChannel implements HostChannel {
     if (isAccepted && linkToken.value !== undefined) token.write(linkToken.value);
     if (isAccepted || status === 'rejected') linkToken.value = undefined;
     if (status === 'connecting' || status === 'connected') return;
+    this.#hasLostWork ||= this.#calls.hasProgress;
     this.#calls.endAll();
     // The new session needs every view's query and selection. A new page sends them, and nothing else.
     if (status !== 'restored') return;
-    reconnectWarning.write(describeInterruption(this.#socket.lostWithCode));
+    reconnectWarning.write(describeInterruption(this.#socket.lostWithCode, this.#hasLostWork));
     if (canReload()) location.reload();
+  }
+
+  #describeReload(): string | null {
+    const sentences: string[] = [];
+    if (schedule.peek() !== null)
+      sentences.push(l10n.t('The reload stopped your schedule. Start it again in Publish.'));
+    if (sending.peek() !== null)
+      sentences.push(
+        l10n.t('The page was reloaded while you were publishing. Check in Messages what has arrived.'),
+      );
+    if (this.#hasLostWork || this.#calls.hasProgress)
+      sentences.push(
+        l10n.t(
+          'The reload cancelled an action that had not finished, such as a waiting offset reset. Check its result, and start it again.',
+        ),
+      );
+    return sentences.join(' ') || null;
   }
 
   #sendVisibility(): void {
@@ -170,13 +199,18 @@ function canReload(): boolean {
   return pageState.isSaved && largeValue.isSaved;
 }
 
-function describeInterruption(closeCode: number | undefined): string | null {
+function describeInterruption(closeCode: number | undefined, hasLostWork: boolean): string | null {
   if (limitCloseCodes.includes(closeCode ?? 0)) {
     return l10n.t(
       'Eddy rejected a request that was too large or too frequent, and the page has reconnected.',
     );
   }
-  if (sending.peek() === null && schedule.peek() === null) return null;
+  if (sending.peek() === null && schedule.peek() === null) {
+    if (!hasLostWork) return null;
+    return l10n.t(
+      'The lost connection cancelled an action that had not finished, such as a waiting offset reset. Check its result, and start it again.',
+    );
+  }
   return l10n.t(
     'The connection was lost while you were publishing. Nothing was sent again. Check in Messages what has arrived.',
   );

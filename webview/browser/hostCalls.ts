@@ -8,6 +8,7 @@ import type {
   HostCall,
   NoticeCall,
 } from '../../src/views/dashboard/host/browserProtocol.ts';
+import { asFields } from '../page/saved.ts';
 import { openDialog } from './dialogs.ts';
 import type { DialogContext } from './modal.ts';
 import { createNoticeArea, openNotice } from './notices.ts';
@@ -23,6 +24,11 @@ export class HostCalls {
 
   constructor(send: (request: BrowserRequest) => void) {
     this.#send = send;
+  }
+
+  /** True while the host shows the progress of work, which ends with the connection. */
+  get hasProgress(): boolean {
+    return [...this.#open.values()].some(({ call }) => asFields(call.peek()).hasProgress === true);
   }
 
   start(id: number, call: HostCall): void {
