@@ -25,6 +25,7 @@ import {
   writeProjectFiles,
 } from '../../services/project/compose/initProject.ts';
 import { ComposeError, ProjectFolder } from '../../services/project/compose/projectFolder.ts';
+import { startCommand } from '../../services/project/forwarder.ts';
 import { ClusterFileError, loadClusterFile } from '../../services/project/loadClusterFile.ts';
 import { type PromptStreams, prompt } from '../common/confirm.ts';
 import { escapeControls, getTerminal, printError, writeStdout, writeStyled } from '../common/output.ts';
@@ -110,7 +111,7 @@ export async function initFolder(
       shorten(others.map(quoteArgument)),
     ),
     ...hints,
-    ...formatSection('Start the cluster:', ['eddy broker']),
+    ...formatSection('Start the cluster:', [startCommand]),
     ...formatNextSteps('Then start your services in another terminal:', {
       ...report,
       warnings: [...report.warnings, ...warnings, ...shellWarnings],
@@ -135,7 +136,7 @@ async function writeStarter(
     `Wrote ${clusterFilePath}. To import a file instead, run "eddy init --from FILE".`,
     ...hints,
     ...warnings,
-    ...formatSection('Start the cluster:', ['eddy broker']),
+    ...formatSection('Start the cluster:', [startCommand]),
   ]);
 }
 
@@ -229,9 +230,10 @@ function createMissingFileError(): UsageError {
 /** The warnings are last, so that they are visible when the command ends. */
 function formatNextSteps(
   title: string,
-  { command, instructions, warnings }: ImportReport,
+  { command, lossWarning, instructions, warnings }: ImportReport,
 ): readonly string[] {
   return [
+    ...(lossWarning === undefined ? [] : ['', lossWarning]),
     ...formatSection(title, command === undefined ? [] : [command]),
     ...instructions.flatMap((instruction) => ['', instruction]),
     ...formatSection(

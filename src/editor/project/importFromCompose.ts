@@ -102,15 +102,16 @@ function confirmReplace(paths: readonly string[]): Promise<boolean> {
 }
 
 /** The notification has only the first warning. An editor shows all, because a dialog does not scroll. */
-async function notifyImported({ summary, instructions, command, warnings }: ImportReport): Promise<void> {
-  const sentences = [summary, ...instructions];
+async function notifyImported(report: ImportReport): Promise<void> {
+  const { summary, lossWarning, instructions, command, warnings } = report;
+  const sentences = [summary, lossWarning, ...instructions].filter((sentence) => sentence !== undefined);
   const title = vscode.l10n.t('Warnings from the import ({0}):', warnings.length);
   const [copy, showAll] = [vscode.l10n.t('Copy Command'), vscode.l10n.t('Show All')];
   const actions = command === undefined ? [] : [copy];
   const [warning] = warnings;
   if (warning !== undefined) sentences.push(title, warning);
   const nextSteps = command === undefined ? [] : [vscode.l10n.t('Start your services with: {0}', command)];
-  const severity = warning === undefined ? 'info' : 'warning';
+  const severity = (warning ?? lossWarning) === undefined ? 'info' : 'warning';
   const buttons = warnings.length > 1 ? [showAll, ...actions] : actions;
   const choice = await showNotice(severity, [...sentences, ...nextSteps].join(' '), ...buttons);
   if (choice === showAll) {

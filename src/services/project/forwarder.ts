@@ -9,6 +9,9 @@ import type { PublishedPort } from './compose/composeService.ts';
 import { projectFolder, socketFolder } from './containerAccess.ts';
 import { startupMarkerName } from './startupMarker.ts';
 
+/** The recommended way to start a project's cluster in a terminal. It keeps the data, as Compose does. */
+export const startCommand = 'eddy broker --data-dir .kafka-data';
+
 /** A port of a forwarder, and the socket and the loopback port of Eddy that it leads to. */
 export type ForwardedPort = Omit<ContainerPort, 'host'>;
 
@@ -50,7 +53,7 @@ export function formatForwarderScript({ ports }: Forwarder): string {
   ];
   return [
     exitOnSignal,
-    'echo "Waiting for Eddy. Start it in the project folder with: eddy broker"',
+    `echo "Waiting for Eddy. Start it in the project folder with: ${startCommand}"`,
     'while true; do',
     ...routes.flatMap(forwardIfReachable),
     '  sleep 1',

@@ -3,6 +3,8 @@
  * changes in the background. Every response to a client is held back until all earlier changes are written
  * (output commit).
  */
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Disk } from '../../broker/disk.ts';
 import type { LogMemory } from '../../broker/log/logMemory.ts';
 import type { StorageQueue } from '../../broker/storage/storageQueue.ts';
@@ -56,7 +58,10 @@ export class Persistence {
     const { directory } = options;
     let lock: DirectoryLock | undefined;
     try {
+      const isNew = !existsSync(directory);
       lock = await DirectoryLock.acquire(directory);
+      // A folder that already exists may also contain the user's files.
+      if (isNew) writeFileSync(join(directory, '.gitignore'), '*\n');
       await completeRestore(directory);
       const recovered = await new DirectoryRecovery(options, nodeIds, log).run();
       requireDiskSpace(directory, recovered.queue.pendingBytes);

@@ -15,6 +15,8 @@ export interface ImportReport {
   readonly summary: string;
   /** The command that starts the services. It is undefined if the user need not run Compose. */
   readonly command: string | undefined;
+  /** Set if starting the services deletes data. It must be shown before `command` and `instructions`. */
+  readonly lossWarning?: string | undefined;
   /** The steps besides the start of the cluster and `command`. */
   readonly instructions: readonly string[];
   readonly warnings: readonly string[];
@@ -49,10 +51,11 @@ export function describeImport(
     );
     return { summary, command: undefined, instructions: [instruction], warnings };
   }
+  const lossWarning = describeLoss(imported, l10n);
   const instructions = describeDevContainers(project, files, l10n);
   // The editor starts such a project under another name, so the command would start a second one.
   if (instructions.length > 0 && files.some((file) => file.startsWith('.devcontainer/')))
-    return { summary, command: undefined, instructions, warnings };
+    return { summary, command: undefined, lossWarning, instructions, warnings };
   if (companions.length > 0)
     instructions.push(
       l10n.t(
@@ -62,7 +65,15 @@ export function describeImport(
       ),
     );
   warnings.push(...checkRootEnvFile(project, files, l10n), ...checkTaskFiles(project, imported, l10n));
-  return { summary, command: imported.command, instructions, warnings };
+  return { summary, command: imported.command, lossWarning, instructions, warnings };
+}
+
+function describeLoss({ unstoredBrokers }: ComposeImport, l10n: Localizer): string | undefined {
+  if (unstoredBrokers.length === 0) return undefined;
+  return l10n.t(
+    'The data of {0} is outside a volume. Starting your services with Eddy replaces that container, and deletes its topics and messages. Export the messages that you need first.',
+    unstoredBrokers.join(', '),
+  );
 }
 
 function describeDevContainers(project: ProjectFolder, files: readonly string[], l10n: Localizer): string[] {

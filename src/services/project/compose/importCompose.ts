@@ -12,6 +12,7 @@ import { formatOverride } from './composeOverride.ts';
 import { describeUnreadScripts } from './describeUnreadScripts.ts';
 import { describeUnservedAddresses } from './describeUnservedAddresses.ts';
 import { isHarmless } from './harmless.ts';
+import { listUnstoredBrokers } from './listUnstoredBrokers.ts';
 import { loadServices } from './loadServices.ts';
 import { needsContainers } from './needsContainers.ts';
 import { ComposeError, type ImportNotes, ProjectFolder } from './projectFolder.ts';
@@ -35,6 +36,8 @@ export interface ComposeImport {
   readonly unservedWarning: string | undefined;
   /** False if the project has only Kafka, ZooKeeper, the registry, set-up jobs and a Kafka UI. */
   readonly needsContainers: boolean;
+  /** The brokers whose data is deleted when the override replaces their containers. */
+  readonly unstoredBrokers: readonly string[];
   /** The text of `.eddy/compose.override.yaml`. */
   readonly override: string;
   /** Returns the text of the override for a cluster file that was edited after the import. */
@@ -98,6 +101,7 @@ async function convertProject(
     );
   const command = formatComposeCommand(project, absolutePaths, brokers);
   const forwarders = assignForwarders(content);
+  const unstoredBrokers = listUnstoredBrokers(brokers);
   const formatOverrideFor = (file: ClusterFile) =>
     formatOverride({
       forwarders: assignForwarders(file),
@@ -105,6 +109,7 @@ async function convertProject(
       services,
       rootPath: posix.relative(`/${project.relative(dirname(absolutePaths[0] ?? ''))}`, '/'),
       command,
+      unstoredBrokers,
     });
   const translate = (texts: readonly LocalizableText[]) => [
     ...new Set(texts.map((text) => removeControlCharacters(text(l10n)))),
@@ -117,6 +122,7 @@ async function convertProject(
     scriptWarning: describeUnreadScripts(ownServices, root, l10n),
     unservedWarning: describeUnservedAddresses(brokers, content, l10n),
     needsContainers: needsContainers(services.filter(({ name }) => !forwarders.has(name))),
+    unstoredBrokers,
     override: formatOverrideFor(content),
     formatOverrideFor,
     command,

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { englishLocalizer, type Localizer } from '../../../base/localizer.ts';
 import { type ClusterFile, clusterFilePath } from '../clusterFile.ts';
 import { formatClusterFile } from '../formatClusterFile.ts';
+import { startCommand } from '../forwarder.ts';
 import { overridePath } from './composeOverride.ts';
 import type { CodeTopics } from './findCodeTopics.ts';
 import type { ComposeImport } from './importCompose.ts';
@@ -20,7 +21,8 @@ export const starterContent: ClusterFile = {
   topics: {},
 };
 const starterComments = [
-  'The Kafka cluster of this project. Start it with "eddy broker". Examples of what you can add:',
+  `The Kafka cluster of this project. Start it with "${startCommand}".`,
+  'Examples of what you can add:',
   '  "topics": { "orders": { "partitions": 3, "configs": { "cleanup.policy": "compact" } } }',
   '  "schemas": { "orders-value": "schemas/order.avsc" }',
   '  "seed": ["kafka/seed.kafka"]',

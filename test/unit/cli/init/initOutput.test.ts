@@ -32,6 +32,33 @@ describe('the prompts and output of eddy init', () => {
     assert.match(await initFolder(root, ['--override-only']), /-f a\.prod\.yml/);
   });
 
+  it('recommends a command that keeps the data', async () => {
+    for (const files of [{}, { 'compose.yaml': withApp }])
+      assert.match(await initFolder(createProject(files), []), /^ {2}eddy broker --data-dir \S+$/m);
+  });
+
+  for (const [broker, isLost] of [
+    ['image: apache/kafka', true],
+    ['image: apache/kafka, volumes: ["data:/var/lib/kafka/data"]', true],
+    ['image: apache/kafka, environment: { KAFKA_LOG_DIRS: /var/lib/kafka/data }', false],
+    ['image: apache/kafka, environment: { KAFKA_LOG_DIRS: /logs/a }, volumes: ["./logs:/logs"]', false],
+    ['image: confluentinc/cp-kafka', false],
+    ['image: confluentinc/cp-kafka, environment: { KAFKA_LOG_DIRS: /tmp/kraft-combined-logs }', true],
+    ['image: bitnami/kafka', false],
+    ['image: acme/kafka, volumes: ["./jaas.conf:/etc/jaas.conf"]', true],
+  ] as const)
+    it(`${isLost ? 'warns' : 'does not warn'} of lost data before the command for ${broker}`, async () => {
+      const root = createProject({
+        'compose.yaml': `services:\n  kafka: { ${broker} }\n  app: { image: shop }\n`,
+      });
+      const texts = [
+        await initFolder(root, []),
+        readFileSync(join(root, '.eddy/compose.override.yaml'), 'utf8'),
+      ];
+      for (const text of texts)
+        assert.equal(/data of kafka.* outside a volume.*docker compose/s.test(text), isLost, text);
+    });
+
   it('writes nothing after an invalid reply or the end of the input', async () => {
     const root = createProject(twoFiles);
     for (const text of ['3\n', 'b\n', ''])

@@ -21,6 +21,7 @@ describe('the Compose override', () => {
       services: await loadServices(new ProjectFolder(root), [join(root, 'compose.yaml')], new Set()),
       rootPath: '',
       command: 'docker compose up',
+      unstoredBrokers: [],
     });
     const tags = text.match(/\w+: !\w+/g) ?? [];
     return { text, tags, services: parseDocument(text).toJS().services };

@@ -1,0 +1,25 @@
+/** Tests that Git ignores a data directory that the cluster creates. */
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Persistence } from '../../../../../src/cluster/server/storage/persistence.ts';
+import { temporaryDirectory } from '../../../../unit/cluster/server/storage/temporaryDirectory.ts';
+
+describe('the data directory', () => {
+  const root = temporaryDirectory();
+
+  async function openAndClose(directory: string): Promise<void> {
+    const persistence = await Persistence.open({ directory, flush: 'os' }, [1], () => {});
+    await persistence.close();
+  }
+
+  it('is ignored by Git if the cluster creates it', async () => {
+    await openAndClose(join(root(), 'data'));
+    assert.equal(readFileSync(join(root(), 'data', '.gitignore'), 'utf8'), '*\n');
+  });
+
+  it("hides none of the user's files if it already exists", async () => {
+    await openAndClose(root());
+    assert.equal(existsSync(join(root(), '.gitignore')), false);
+  });
+});
