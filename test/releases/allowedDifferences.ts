@@ -60,4 +60,23 @@ export const allowedDifferences: readonly AllowedDifference[] = [
     changelog: 'instead of `cut`',
     today: '["Fetch disconnect 1"]\n',
   },
+  {
+    use: 'output of init, apply and run',
+    command: String.raw`init | mask_text '^  ! \w+: \K.*'`,
+    changelog: '`eddy init` recommends',
+    today: `Imported compose.yaml (brokers: 1, topics: 1).
+Wrote .eddy/cluster.json and .eddy/compose.override.yaml.
+
+Start the cluster:
+  eddy broker --data-dir .kafka-data
+
+The data of kafka is outside a volume. Starting your services with Eddy replaces that container, and deletes its topics and messages. Export the messages that you need first.
+
+Then start your services in another terminal:
+  docker compose -f compose.yaml -f .eddy/compose.override.yaml up
+
+Warnings (1):
+  ! topics: …
+`,
+  },
 ];
