@@ -36,8 +36,7 @@ ${apicurioIdHelp}`;
 const formatList = `FORMAT is string, string(hex), string(base64), short, integer, long, float, double, uuid, msgpack, avro,
 protobuf or json-schema.`;
 
-const exitCodes =
-  'Exit codes: 0 success, 1 a message was rejected, 2 invalid arguments, 3 a cluster request failed.';
+const listExitCodes = 'Exit codes: 0 success, 2 invalid arguments, 3 a cluster request failed.';
 
 /** A new command has its help in a file of `help/`, and one line here. */
 const commands: Readonly<Record<string, CommandHelp>> = {
@@ -98,13 +97,13 @@ ${controlCommandHelp.trimEnd()}`,
   topics: {
     summary: 'list the topics of a cluster',
     usage: '[options]',
-    text: `Lists the topics of a cluster, except Kafka's internal ones. In a pipe and in JSON, the number of messages is
-an upper bound, because compaction and transactions leave offsets without a message.
+    text: `Lists the topics of a cluster, except Kafka's internal ones. On a remote cluster, the number of messages
+is an upper bound, because compaction and transactions leave offsets without a message.
 
   --format text             text, or json with one line per topic
 ${brokerOnlyOptions}
 
-${exitCodes}`,
+${listExitCodes}`,
     examples: ['--bootstrap-servers 127.0.0.1:19092 --format json'],
   },
   read: {
@@ -142,7 +141,7 @@ connect-json (json with the decimals and dates of Kafka Connect and Debezium), g
 Text on a terminal uses auto by default. Other output uses only the formats from options or .eddy/schemas.json.
 
 A time is 2026-11-22T14:05, 14:05 (today), epoch milliseconds, or an age such as 10m or -1.5h (ms, s, m, h, d).
-${exitCodes}`,
+Exit codes: 0 success, also without a match, 2 invalid arguments, 3 a request failed or the result is incomplete.`,
     examples: [
       'orders --from -20',
       `orders --from 1h --where 'value.amount > 100' --format json`,
@@ -207,7 +206,7 @@ ${schemaOptions}
 ${connectionOptions}
 
 ${formatList}
-${exitCodes}`,
+Exit codes: 0 success, 1 a message was rejected, 2 invalid arguments, 3 a cluster request failed, 130 Ctrl+C.`,
     examples: [
       'orders orders.jsonl',
       'orders orders.csv --key-format long',
@@ -225,7 +224,7 @@ messages that the group has yet to commit. In a pipe and in JSON, it is the end 
   --format text             text, or json, which adds waiting, approximate, position, status and note
 ${brokerOnlyOptions}
 
-${exitCodes}`,
+${listExitCodes}`,
     examples: ['billing'],
   },
   sample: sampleHelp,

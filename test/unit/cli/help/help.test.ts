@@ -29,6 +29,11 @@ describe('command-line help', () => {
     });
   }
 
+  it('lists the exit code of a rejected message only for publish', () => {
+    const names = commandNames.filter((name) => helpText(name).includes('a message was rejected'));
+    assert.deepEqual(names, ['publish']);
+  });
+
   it('lists the commands for an unknown command', () => {
     assert.equal(helpText('constructor'), helpText());
   });
