@@ -111,6 +111,18 @@ async function writeScope(
   }
   const records = { all, shown, selected: selected === undefined ? [] : [selected] }[scope];
   const onProgress = (done: number): void => report({ kind: 'exporting', done, total: records.length });
-  await writeRecords(records, format, target, onProgress, includesTopic);
+  await writeRecords(inPartitionOrder(records), format, target, onProgress, includesTopic);
   return { kind: 'exported', count: records.length, file };
+}
+
+/**
+ * Sorts the records of each partition by offset, within the places that the partition has in the list. A list
+ * is sorted by timestamps, which can fall, and a copy must end with the latest value of each key.
+ */
+function inPartitionOrder(records: readonly StoredRecord[]): readonly StoredRecord[] {
+  const toKey = ({ topic, partition }: StoredRecord): string => `${topic} ${partition}`;
+  const stacks = new Map<string, StoredRecord[]>(records.map((record) => [toKey(record), []]));
+  for (const record of records.toSorted((left, right) => right.offset - left.offset))
+    stacks.get(toKey(record))?.push(record);
+  return records.map((record) => stacks.get(toKey(record))?.pop() ?? record);
 }

@@ -170,6 +170,22 @@ describe('record export', () => {
     assert.match(chunks.join(''), /,exactValue\r\n.*,,\r\n.*""total"":7.*AP8=/);
   });
 
+  it('keeps the order of each partition if the list has another one', async () => {
+    const chunks: string[] = [];
+    const write = async (text: string) => void chunks.push(text);
+    const all = [record(2), record(5, { partition: 1 }), record(0), record(4, { partition: 1 }), record(1)];
+    await runExport(
+      { topic: 'orders', all, shown: all, selected: undefined },
+      async () => ({ scope: 'shown', format: 'json', name: 'a.json', write, close: async () => {} }),
+      () => {},
+    );
+    const exported: readonly { offset: number }[] = JSON.parse(chunks.join(''));
+    assert.deepEqual(
+      exported.map(({ offset }) => offset),
+      [0, 4, 1, 5, 2],
+    );
+  });
+
   it('exports the selected scope, reports the result, and closes the file even if the disk is full', async () => {
     const results: MessagesActionResult[] = [];
     let closed = 0;
