@@ -250,6 +250,7 @@ const sharedTexts = [
   'src/views/dashboard/groups/describeRejoinWait.ts',
   'src/views/dashboard/groups/isIdle.ts',
   'src/views/dashboard/progress/summarizeSend.ts',
+  'src/views/dashboard/publish/findOriginalPartition.ts',
   'src/views/dashboard/publish/replaceIds.ts',
   'src/formats/messages/ids/places.ts',
   'src/formats/messages/filter/describeFilterWarning.ts',

@@ -83,13 +83,13 @@ describe('a command without connection options', () => {
     assert.equal((await inherit(`${line} --schema-registry ${registryUrl}`)).code, 2);
   });
 
-  it('uses an existing subject, and names the options that ignore it', async () => {
+  it('uses an existing subject', async () => {
     write('other.avsc', '"int"');
     const rejected = await inherit('publish counts count.txt --value-schema other.avsc');
     assert.equal(rejected.code, 2);
-    assert.match(rejected.stderr, /not registered.*--no-schema-id/);
+    assert.match(rejected.stderr, /not registered/);
     const published = await inherit('publish counts count.txt --value-schema shop/count.avsc');
-    assert.match(published.stderr, /schema ID 1.*--no-schema-id/);
+    assert.equal(published.code, 0);
     assert.deepEqual(await readBytes('counts'), { base64: 'AAAAAAGAAQ==' });
   });
 

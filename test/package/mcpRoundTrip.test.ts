@@ -152,16 +152,16 @@ function testRoundTrip(): void {
     assert.match(await mcp.fail('publish', { topic: 'orders', messages: [edited] }), /No message was sent/);
   });
 
-  it('keeps a foreign schema ID with a warning, or replaces it with mapSchemaIds', async () => {
+  it('gets the ID of this registry, unless mapSchemaIds is false', async () => {
     const [message] = await readMessages(await fillTopic([{ value: Buffer.from(userHex, 'hex') }]));
     const foreign = Buffer.from(userHex, 'hex').fill(9, 4, 5);
     const input = {
       topic: 'users',
       messages: [{ ...message, exactValue: { base64: foreign.toString('base64') } }],
     };
-    assert.match(JSON.stringify(await mcp.call('publish', input)), /does not exist.*set mapSchemaIds/);
+    await mcp.call('publish', { ...input, mapSchemaIds: false });
     assert.equal(await readLastValue('users', 'hex'), foreign.toString('hex'));
-    await mcp.call('publish', { ...input, mapSchemaIds: true });
+    await mcp.call('publish', input);
     assert.equal(await readLastValue('users', 'hex'), userHex);
   });
 

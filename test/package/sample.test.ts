@@ -100,7 +100,7 @@ describe('the sample of a topic', () => {
   it('prefers the schema to the listener', async () => {
     const { stdout, stderr } = await eddy(['sample', 'invoices']);
     assert.deepEqual(Object.keys(JSON.parse(stdout).value), ['id']);
-    assert.match(stderr, /from invoice.avsc\n.*--value-schema invoice.avsc/);
+    assert.match(stderr, /from invoice.avsc\n$/);
     const { sample } = await mcp.call('describe', { topic: 'invoices' });
     assert.equal(sample.source, 'Suggested from invoice.avsc');
     await mcp.call('publish', { topic: 'invoices', messages: [sample.untrustedMessage] });

@@ -13,6 +13,7 @@ import type {
   DraftProblem,
   ScheduleStatus,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { findOriginalPartition } from '../../src/views/dashboard/publish/findOriginalPartition.ts';
 import { Combobox } from '../controls/combobox.ts';
 import { button, linkButton, textField } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
@@ -195,6 +196,8 @@ function formatKeyPartition(draft: Draft, info: DraftInfo | null): string {
   if (info === null || info.topic !== draft.topic || info.key !== draft.key) return '';
   const { key } = getCopyPlan();
   if (key === 'unknown') return '';
+  const original = key === 'varies' ? undefined : findOriginalPartition(draft);
+  if (original !== undefined) return l10n.t('to partition {0}', original);
   if (info.keyVaries || (key === 'varies' && info.partitions > 1)) return l10n.t('partition varies');
   return info.keyPartition === null ? '' : l10n.t('to partition {0}', info.keyPartition);
 }

@@ -22,6 +22,7 @@ export function parseDraft(saved: unknown, fallback: Draft): Draft {
         }))
       : fallback.headers,
     partition: isCount(partition, 0) ? partition : null,
+    ...parseOriginal(draft.original),
     copies: isCount(copies, 1) ? copies : fallback.copies,
     keyFormat: stringOr(draft.keyFormat, ''),
     valueFormat: stringOr(draft.valueFormat, ''),
@@ -33,6 +34,12 @@ export function parseDraft(saved: unknown, fallback: Draft): Draft {
     stopAfter: isCount(draft.stopAfter, 1) ? draft.stopAfter : null,
   };
   return withSuggestedIds(parsed, parseSuggestedIds(draft.suggestedIds, parsed.value));
+}
+
+function parseOriginal(saved: unknown): Pick<Draft, 'original'> {
+  const { topic, key, keyFormat, partition } = asFields(saved);
+  if (typeof topic !== 'string' || typeof key !== 'string' || !isCount(partition, 0)) return {};
+  return { original: { topic, key, keyFormat: stringOr(keyFormat, ''), partition } };
 }
 
 export function parseListener(saved: unknown): typeof lastListener.value {

@@ -46,6 +46,11 @@ export function renderSchemaSection(side: SchemaSide, { draft }: FormInput): Ren
 }
 
 function renderSuggestion(side: SchemaSide, status: SchemaStatus | undefined): Rendered {
+  if (status?.blocksText && status.failure)
+    return html`<div class="schema">
+      ${renderFailure(side, status.failure.message, false)}
+      ${button({ label: l10n.t('Use plain text'), onPress: () => changeDraft(createFormatChange(side, 'string')) })}
+    </div>`;
   // A warning about this field already offers the format of the topic's messages.
   if (!status?.resolved || getWarnings(side).some(({ fix }) => fix?.change[`${side}Format`])) return nothing;
   const { label, format } = status.resolved;

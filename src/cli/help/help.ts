@@ -23,8 +23,8 @@ import { brokerUiOptions, uiHelp } from './uiHelp.ts';
 import { waitHelp } from './waitHelp.ts';
 
 const sendOptions = `  --partitioner auto|murmur2|crc32|fnv1a|kafkajs-legacy|murmur2-unsigned
-                            the hash of keys; auto detects it from the topic's messages; librdkafka uses
-                            crc32, and Sarama uses fnv1a; default: murmur2, as in the Java producer
+                            the hash of keys; Java uses murmur2, librdkafka crc32, and Sarama fnv1a;
+                            default: auto, which follows the topic's messages, or else uses murmur2
   --compression none|auto|gzip|snappy|lz4|zstd
                             auto uses gzip only for a message that is otherwise too large; default: none`;
 
@@ -193,12 +193,14 @@ is a value, unless the input is formatted JSON, XML, binary data, or messages in
                             schema; default: the current folder, if it has .git, .eddy or a build file
   --partition N             send each message to this partition
   --reset-retries           remove the retry_topic-* headers of dead letters, so that their retries start again
-  --timestamp now           use the current time; default: the timestamp of each message
+  --timestamp now|keep      use the current time, or each message's own; default: now with --reset-retries,
+                            otherwise keep
   --keep-partition          use the partition of each message; default: by key
 ${sendOptions}
-  --key-format FORMAT       encode keys in this format; --value-format does the same for values;
-                            default: the topic's format in the nearest .eddy/schemas.json
-  --map-schema-ids          replace the schema IDs of an export with those of this cluster's registry
+  --key-format FORMAT       encode keys in this format; --value-format does the same for values; string sends
+                            the text unchanged; default: the topic's schema, or its format in .eddy/schemas.json
+  --no-map-schema-ids       keep the schema IDs of an export; default: use those of this cluster's registry
+  --map-schema-ids          replace the IDs even if that drops unknown Protobuf fields
   --no-schema-id            encode with the schema file alone, even if there is a registry
   --value-schema SCHEMA     encode JSON with this subject ('orders-value 3'), or this .avsc, .proto or .json
                             file; with a registry, the file must be registered in the subject TOPIC-value

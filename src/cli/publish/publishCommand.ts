@@ -5,6 +5,7 @@
 
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { resolve } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
 import { UsageError } from '../../base/errors.ts';
 import { findSimilarName } from '../../base/findSimilarName.ts';
@@ -13,8 +14,8 @@ import { encodingNames, findEncoding, type TextEncoding } from '../../base/textE
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { describeOutcomeLines, describeOutcomes } from '../../client/produce/describeOutcomes.ts';
-import { MissingEncoderError } from '../../client/produce/encoding/payloadEncoders.ts';
-import { loadPublishEncoders } from '../../client/produce/encoding/publishEncoders.ts';
+import { EncodingError, MissingEncoderError } from '../../client/produce/encoding/payloadEncoders.ts';
+import type { EncoderOptions } from '../../client/produce/encoding/selectedEncoder.ts';
 import { TextEncodingError } from '../../client/produce/input/inputEncoding.ts';
 import { notTextError } from '../../client/produce/input/inputText.ts';
 import {
@@ -22,12 +23,14 @@ import {
   type MessageReaderOptions,
   readMessageBatches,
 } from '../../client/produce/input/messageReader.ts';
+import { planPublishing } from '../../client/produce/planPublishing.ts';
 import { PublishPipeline, type PublishReport } from '../../client/produce/publishPipeline.ts';
 import { countInDoubt } from '../../client/produce/send/sendError.ts';
-import { createSendSettings, type SendChoices } from '../../client/produce/send/sendSettings.ts';
+import type { SendChoices } from '../../client/produce/send/sendSettings.ts';
 import type { PublishWarning } from '../../client/produce/stages/publishStage.ts';
 import { suggestCompression } from '../../client/produce/stages/topicLimits.ts';
 import type { StreamPublishFailure } from '../../client/produce/streamPublisher.ts';
+import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import {
   type InputFormat,
   inputFormats,
@@ -47,7 +50,6 @@ import { parseSendChoices, printSendWarning, sendOptions } from '../common/sendO
 import { clearProgress, formatMessageCount, showProgress } from '../common/terminalProgress.ts';
 import { overrideOptions, parseOverrides } from './publishOverrides.ts';
 import { readTerminal } from './terminalInput.ts';
-import { toSchemaTarget } from './toSchemaTarget.ts';
 import { createWorkspaceRowTypeFinder } from './workspaceRowTypes.ts';
 
 /** The state of one run of the command. */
@@ -84,7 +86,8 @@ const options = {
   'key-format': { type: 'string' },
   'value-format': { type: 'string' },
   'reset-retries': { type: 'boolean', default: false },
-  'map-schema-ids': { type: 'boolean', default: false },
+  'map-schema-ids': { type: 'boolean' },
+  'no-map-schema-ids': { type: 'boolean' },
   'no-schema-id': { type: 'boolean', default: false },
 } as const;
 
@@ -96,24 +99,36 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   if (extra.length > 0) throw new UsageError(`publish takes one file; unexpected: ${extra.join(' ')}`);
   const overrides = parseOverrides(values);
   const keepsPartition = values['keep-partition'] || overrides.partition !== undefined;
-  const query = { topic, file: file === '-' ? undefined : file, ...parseSendChoices(values) };
+  const sendChoices = parseSendChoices(values);
+  const query = { topic, file: file === '-' ? undefined : file, ...sendChoices };
   const format = values.format === undefined ? undefined : parseFormat(values.format, inputFormats);
   const encoding = values.encoding === undefined ? undefined : parseEncoding(values.encoding);
-  if (values.timestamp !== undefined && values.timestamp !== 'now')
-    throw new UsageError(`--timestamp ${values.timestamp}: expected now`);
+  const { timestamp = values['reset-retries'] ? 'now' : 'keep' } = values;
+  if (timestamp !== 'now' && timestamp !== 'keep')
+    throw new UsageError(`--timestamp ${timestamp}: expected now or keep`);
+  if (values['map-schema-ids'] && values['no-map-schema-ids'])
+    throw new UsageError('use either --map-schema-ids or --no-map-schema-ids');
+  const encoderOptions: EncoderOptions = values;
+  const mapsSchemaIds = values['no-map-schema-ids'] ? false : values['map-schema-ids'];
   const fileName = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
-  const onImplicitRegistry = isRegistryImplicit(values) ? printError : undefined;
   limitYoungGeneration();
   return await withCluster(values, async (service, registry) => {
+    const findRowTypes = createWorkspaceRowTypeFinder(topic, registry, values.workspace);
+    const choices = await findNearestChoices(resolve(values.workspace ?? '.'));
+    const context = { registry, choices, folder: process.cwd(), l10n: englishLocalizer };
+    const { encoders, schemaTarget, sendSettings } = await planPublishing(
+      { ...context, service, topic, onWarning: printSendWarning },
+      { ...encoderOptions, ...sendChoices, mapsSchemaIds, isRegistryImplicit: isRegistryImplicit(values) },
+    );
     const reading: MessageReaderOptions = {
       fileName,
       format,
       overrides,
-      findRowTypes: createWorkspaceRowTypeFinder(topic, registry, values.workspace),
-      schemaTarget: toSchemaTarget(topic, registry, values['map-schema-ids']),
+      findRowTypes,
+      schemaTarget,
       encoding,
       onFormat: format === undefined ? printDetectedFormat : () => {},
-      encoders: await loadPublishEncoders({ ...values, onImplicitRegistry }, topic, registry),
+      encoders,
       l10n: englishLocalizer,
       onWarning: (text) => printError(`warning: ${text}`),
     };
@@ -123,16 +138,14 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       service,
       registry,
       topic,
+      choices,
+      encoders,
       keepsPartition,
-      usesCurrentTime: values.timestamp === 'now',
+      usesCurrentTime: timestamp === 'now',
       retryHeaders: values['reset-retries'] ? 'remove' : undefined,
       hintSyntax: 'options',
       l10n: englishLocalizer,
-      produceOptions: {
-        ...createSendSettings(service, query, printSendWarning),
-        awaitsRecovery: true,
-        signal: interrupt.signal,
-      },
+      produceOptions: { ...sendSettings, awaitsRecovery: true, signal: interrupt.signal },
       onWarning: printWarning,
     });
     return await validateAndPublish({ ...query, reading, pipeline, interrupt, topicNames });
@@ -200,6 +213,7 @@ function formatLineError(error: LineError, { format }: MessageReaderOptions): st
   if (error instanceof MissingEncoderError)
     return `${reason} To encode it only this time, add --${error.side}-schema or --${error.side}-format.`;
   if (error instanceof TextEncodingError) return reason;
+  if (error instanceof EncodingError && error.hint !== undefined) return `${reason} ${error.hint}`;
   const mayBeText = error instanceof FileSyntaxError && format === undefined;
   if (mayBeText && error.message === notTextError().message)
     return `${reason} To send it as one message, add --format whole. To send each line unchanged, add --format text.`;

@@ -6,10 +6,8 @@ import { englishLocalizer } from '../../base/localizer.ts';
 import { quoteArgument } from '../../base/quoteArgument.ts';
 import { createTopicDecoder } from '../../client/formats/createTopicDecoder.ts';
 import { loadTopicShape } from '../../client/formats/loadTopicShape.ts';
-import { findTopicFormat } from '../../client/produce/encoding/topicEncoders.ts';
 import type { EncoderContext } from '../../client/schemas/encoder.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
-import { findTopicChoice } from '../../client/schemas/topicChoices.ts';
 import { listMessageTypes } from '../../formats/messages/shape/messageTypes.ts';
 import type { TopicShape } from '../../formats/messages/shape/topicShape.ts';
 import { parseSchemaOrigin } from '../../formats/schema/origin.ts';
@@ -102,10 +100,10 @@ async function printSample(
     printError(
       `To select another message type, add --type with one of: ${others.map(quoteArgument).join(', ')}`,
     );
+  // `publish` finds the topic's schema itself, but not that of a block, a listener or one type among several.
   for (const side of ['key', 'value'] as const) {
-    if (!usesSchema(text, side) || findTopicFormat(schemas.choices, topic, side) !== undefined) continue;
-    const file = findTopicChoice(schemas.choices, topic, side)?.file;
-    let schema = text[`${side}Schema`] || file;
+    if (!usesSchema(text, side) || (location === undefined && others.length === 0)) continue;
+    let schema = text[`${side}Schema`];
     if (schema && parseSchemaOrigin(schema).type !== 'subject')
       schema = relative('.', resolve(values.workspace, schema)).replaceAll(sep, '/');
     let option = `--${side}-format ${quoteArgument(text[`${side}Format`])}`;

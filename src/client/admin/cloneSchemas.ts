@@ -185,9 +185,11 @@ export class CloneSchemas {
       { topic, side, origin, kind: undefined, message: undefined },
       { registry, choices: noChoices, folder: '.', l10n: this.#l10n },
     );
-    if (loaded.failure !== undefined) throw new RegistryError('rejected', loaded.failure.message);
-    this.#encoders.set(schema, loaded.encoder);
-    return loaded.encoder;
+    // A clone replaces only the frame, so a rule does not apply.
+    const encoder = loaded.failure === undefined ? loaded.encoder : loaded.local;
+    if (encoder === undefined) throw new RegistryError('rejected', loaded.failure?.message ?? '');
+    this.#encoders.set(schema, encoder);
+    return encoder;
   }
 }
 

@@ -33,6 +33,8 @@ interface SampleOptions {
   readonly readTimeoutMs?: number;
   /** Returns the messages to skip. */
   listSkipped?(): Promise<readonly PublishedRange[]>;
+  /** Called if a partition fails or is too slow. */
+  onIncomplete?(): void;
 }
 
 interface ShapeOptions {
@@ -179,10 +181,28 @@ export function sampleTopic(
   return inBackground(() => readSample(service, topic, options));
 }
 
+/** Like `sampleTopic`, but returns no messages after a failure or a timeout. */
+export function trySampleTopic(
+  service: SampleSource,
+  topic: string,
+  options: SampleOptions = {},
+): Promise<readonly StoredRecord[]> {
+  return new Promise((resolve) => {
+    const fail = (): void => {
+      options.onIncomplete?.();
+      resolve([]);
+    };
+    const timer = setTimeout(fail, timeoutMs);
+    void sampleTopic(service, topic, { readTimeoutMs: timeoutMs / 2, ...options })
+      .then(resolve, fail)
+      .finally(() => clearTimeout(timer));
+  });
+}
+
 async function readSample(
   service: SampleSource,
   topic: string,
-  { readTimeoutMs = timeoutMs, listSkipped }: SampleOptions,
+  { readTimeoutMs = timeoutMs, listSkipped, onIncomplete }: SampleOptions,
 ): Promise<readonly StoredRecord[]> {
   const offsets = await service.offsets([topic], { isolation: 'read_committed' });
   if (!offsets.some(({ low, high }) => high > low)) return [];
@@ -215,8 +235,11 @@ async function readSample(
     for (const { size } of batch) sizeBytes += size;
     if (sizeBytes > maxSampleBytes) limit.abort();
   };
-  const reader = await service.read({ ranges }, { onRecords, onError: () => undefined });
-  const timer = setTimeout(() => limit.abort(), readTimeoutMs);
+  const reader = await service.read({ ranges }, { onRecords, onError: () => onIncomplete?.() });
+  const timer = setTimeout(() => {
+    onIncomplete?.();
+    limit.abort();
+  }, readTimeoutMs);
   await Promise.race([reader.done, reachedLimit]);
   clearTimeout(timer);
   await reader.close();

@@ -152,7 +152,8 @@ export class StreamPublisher {
         batch = { messages: new PackedMessages(), lines: [], tombstoneIndexes: [], tracked: [] };
         this.#queue.push(batch);
       }
-      batch.messages.add(message, this.#target.keepsPartition ? message.partition : undefined);
+      const keepsPartition = this.#target.keepsPartition || message.isPinned;
+      batch.messages.add(message, keepsPartition ? message.partition : undefined);
       if (message.value === null) batch.tombstoneIndexes.push(batch.lines.length);
       batch.lines.push(message.line);
       if (this.#isTracking) batch.tracked.push(message);

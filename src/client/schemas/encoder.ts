@@ -5,6 +5,7 @@
  */
 
 import { basename } from 'node:path';
+import { isObject } from '../../base/isObject.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { parseJson, printJson } from '../../formats/schema/exactJson.ts';
 import { formatNameByKind, type RequestedSchema } from '../../formats/schema/origin.ts';
@@ -61,8 +62,11 @@ export interface TopicEncoder extends Pick<Schema, 'kind' | 'name' | 'encode' | 
 export type RegistrationHint = NonNullable<EncoderFailure['toRegister']>;
 
 export interface EncoderFailure {
-  /** `registry` means that the registry request failed, so the schema itself may be valid. */
-  readonly cause: 'schema' | 'noRegistry' | 'registry';
+  /**
+   * `registry` means that the registry request failed, so the schema itself may be valid. `rule` means that
+   * the schema's serializers transform the data.
+   */
+  readonly cause: 'schema' | 'noRegistry' | 'registry' | 'rule';
   readonly message: string;
   /** Set if registering a schema would fix the failure. */
   readonly toRegister?: { readonly subject: string; readonly file: string | undefined };
@@ -70,9 +74,7 @@ export interface EncoderFailure {
 
 export type LoadedEncoder =
   | { readonly encoder: TopicEncoder; readonly failure?: undefined }
-  /**
-   * `local` is an encoder for the schema file. It can validate values even though the file is not registered.
-   */
+  /** `local` can validate values although the schema is not registered, or has a rule. */
   | { readonly failure: EncoderFailure; readonly local?: TopicEncoder | undefined };
 
 export async function loadEncoder(request: EncoderRequest, context: EncoderContext): Promise<LoadedEncoder> {
@@ -115,12 +117,29 @@ export async function loadEncoder(request: EncoderRequest, context: EncoderConte
       anyTypes,
       id,
     );
-    return { encoder: { ...encoder, file, registered } };
+    const rule = findTransformRule(registered);
+    if (rule === undefined) return { encoder: { ...encoder, file, registered } };
+    const message = l10n.t(
+      'Subject "{0}" has the rule {1}, which changes data before it is written. Eddy cannot apply it. Publish with the serializer of your application.',
+      subject,
+      rule,
+    );
+    return { failure: { cause: 'rule', message }, local: { ...encoder, file, registered } };
   } catch (error) {
     if (!(error instanceof SchemaError || error instanceof RegistryError)) throw error;
     const cause = error instanceof SchemaError ? 'schema' : 'registry';
     return { failure: { cause, message: error.message }, local: localEncoder };
   }
+}
+
+/** Returns the name and the type of an enabled rule that Confluent's serializers apply to written data. */
+function findTransformRule({ ruleSet = {} }: SubjectVersion): string | undefined {
+  for (const rule of Object.values(ruleSet).flat()) {
+    if (!isObject(rule) || rule.disabled === true) continue;
+    const isOnWrite = ['WRITE', 'WRITEREAD'].includes(String(rule.mode ?? 'WRITEREAD'));
+    if (isOnWrite && (rule.kind ?? 'TRANSFORM') === 'TRANSFORM') return `"${rule.name}" (${rule.type})`;
+  }
+  return undefined;
 }
 
 /**

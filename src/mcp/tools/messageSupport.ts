@@ -69,14 +69,14 @@ export function toArgumentNames(text: string): string {
       (_, side: string, name: string) => side + name.charAt(0).toUpperCase() + name.slice(1),
     )
     .replace(/--(partitioner|compression)\b/, '$1')
+    .replace('add --map-schema-ids', 'set mapSchemaIds to true')
+    .replace('add --no-map-schema-ids', 'set mapSchemaIds to false')
+    .replace('--map-schema-ids', 'mapSchemaIds')
     .replace(/^--where/, 'filter')
     .replace(/ If the whole line is the value.*| Add --header-format auto\./, '');
 }
 
 export const sendArguments = {
-  partitioner: z
-    .enum(partitionerChoices)
-    .optional()
-    .describe("Default murmur2. auto follows the topic's keys"),
+  partitioner: z.enum(partitionerChoices).optional().describe("Default auto, which follows the topic's keys"),
   compression: z.enum(compressionChoices).optional(),
 };

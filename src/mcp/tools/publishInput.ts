@@ -2,16 +2,19 @@
 
 import type * as zod from 'zod';
 import { englishLocalizer as l10n } from '../../base/localizer.ts';
+import type { PublishTopic } from '../../client/produce/encoding/defaultEncoders.ts';
 import { ExportedSchemas } from '../../client/produce/encoding/exportedSchemas.ts';
 import { encodeMessage, type PayloadEncoder } from '../../client/produce/encoding/payloadEncoders.ts';
-import { loadPublishEncoders } from '../../client/produce/encoding/publishEncoders.ts';
-import { loadTopicEncoders } from '../../client/produce/encoding/topicEncoders.ts';
+import { loadSelectedEncoder } from '../../client/produce/encoding/selectedEncoder.ts';
 import type { LineMessage } from '../../client/produce/input/messageReader.ts';
+import type { PublishPlan } from '../../client/produce/planPublishing.ts';
 import type { TopicEncoder } from '../../client/schemas/encoder.ts';
-import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
-import type { RegistryService } from '../../client/schemas/registryService.ts';
 import { exactFieldNames, isUncommitted } from '../../formats/messages/jsonLines/jsonLine.ts';
-import { type ParsedMessage, readJsonText } from '../../formats/messages/jsonLines/readJsonLine.ts';
+import {
+  type ParsedMessage,
+  readExportedOffset,
+  readJsonText,
+} from '../../formats/messages/jsonLines/readJsonLine.ts';
 import { describeMessageUtcDate } from '../../formats/messages/jsonLines/utcDateNote.ts';
 import { LineError } from '../../formats/messages/lineError.ts';
 import { hasCutPart, hasUnsafeInteger, isCut } from '../../formats/messages/messagePreview.ts';
@@ -28,53 +31,31 @@ export const messageArgument = z.looseObject({
 
 type InputMessage = zod.output<typeof messageArgument>;
 
-interface PublishInput {
-  readonly topic: string;
-  readonly messages: readonly InputMessage[];
-  readonly keyFormat?: string | undefined;
-  readonly valueFormat?: string | undefined;
-  readonly keySchema?: string | undefined;
-  readonly valueSchema?: string | undefined;
-  readonly valueMessage?: string | undefined;
-  readonly mapSchemaIds?: boolean | undefined;
-}
-
 const sides = ['key', 'value'] as const;
+const schemaKinds: readonly unknown[] = ['avro', 'protobuf', 'json'];
 /** The fields that `read` and `trace` return in addition to those of an export. */
 const previewFields = /^(?:time|matchedIn|omittedGroups|(?:key|value)(?:Format|NotDecoded))$/;
 
 /** @throws {LineError} whose line is the index of the invalid message */
 export async function encodeInput(
-  input: PublishInput,
-  registry: RegistryService | undefined,
-  root: string,
-  onWarning: (text: string) => void,
+  input: readonly InputMessage[],
+  plan: PublishPlan,
+  target: PublishTopic,
 ): Promise<readonly LineMessage[]> {
-  if (input.mapSchemaIds && registry === undefined)
-    throw new Error('mapSchemaIds requires a schema registry.');
-  const warn = (line: number, text: string): void => onWarning(`messages[${line}]: ${text}`);
-  const foreignIds = input.mapSchemaIds ? 'map' : 'keep';
-  const mapAdvice = "To use this registry's IDs, set mapSchemaIds.";
-  const schemas = new ExportedSchemas({ topic: input.topic, registry, foreignIds, mapAdvice }, l10n, warn);
+  const warn = (line: number, text: string): void => target.onWarning(`messages[${line}]: ${text}`);
+  const schemas = new ExportedSchemas(plan.schemaTarget, l10n, warn);
   let uncommittedLine: number | undefined;
   let dateNote: string | undefined;
-  const loader = new EncoderLoader(input.topic, registry, root);
-  const selected = await loader.loadOptions({
-    'key-format': input.keyFormat,
-    'key-schema': input.keySchema,
-    'value-format': input.valueFormat,
-    'value-schema': input.valueSchema,
-    'value-message': input.valueMessage,
-  });
+  const loader = new EncoderLoader(target);
   const messages: LineMessage[] = [];
-  for (const [line, message] of input.messages.entries()) {
+  for (const [line, message] of input.entries()) {
     const parsed = parseMessage(message, line);
     const encoders = new Map<RecordSide, PayloadEncoder>();
     for (const side of sides) {
       const keepsBytes = exactFieldNames[side] in message && !parsed.editedSides.includes(side);
-      let encoder = selected.get(side);
+      let encoder = plan.encoders.get(side);
       if (encoder?.isExplicit !== true)
-        encoder = keepsBytes ? undefined : await loader.loadFor(message, side);
+        encoder = keepsBytes ? undefined : await loader.loadFor(message, side, encoder);
       if (hasUnsafeInteger(message[side]) && !keepsBytes) {
         const template =
           'The {0} has a number above 2^53, which JSON may have rounded. For a schema or a format, pass the number as a string. Otherwise, pass the whole {0} as JSON text in a string.';
@@ -89,7 +70,14 @@ export async function encodeInput(
       if (dateNote !== undefined) warn(line, dateNote);
     }
     const resolved = await schemas.resolve(parsed, encoders, line);
-    messages.push({ ...encodeMessage(resolved, encoders, line), line });
+    // In a message from `read`, the partition is its origin, as in any export.
+    const offset = readExportedOffset(parsed);
+    messages.push({
+      ...encodeMessage(resolved, encoders, line),
+      line,
+      offset,
+      isPinned: offset === undefined,
+    });
   }
   if (uncommittedLine !== undefined)
     warn(uncommittedLine, 'Its transaction was aborted or open, but it becomes an ordinary message.');
@@ -129,51 +117,30 @@ function findCutField(message: InputMessage): string | undefined {
   return 'omittedHeaders' in message || headerTexts.some(isCut) ? 'headers' : undefined;
 }
 
-/** Loads each encoder once. */
+/** Loads the formats that `read` has reported. Each is loaded once. */
 class EncoderLoader {
-  readonly #topic: string;
-  readonly #registry: RegistryService | undefined;
-  readonly #root: string;
+  readonly #target: PublishTopic;
   readonly #encoders = new Map<string, PayloadEncoder | undefined>();
 
-  constructor(topic: string, registry: RegistryService | undefined, root: string) {
-    this.#topic = topic;
-    this.#registry = registry;
-    this.#root = root;
+  constructor(target: PublishTopic) {
+    this.#target = target;
   }
 
-  loadOptions(options: Readonly<Record<string, string | undefined>>) {
-    return loadPublishEncoders(
-      { ...options, 'no-schema-id': false },
-      this.#topic,
-      this.#registry,
-      this.#root,
-    );
-  }
-
-  /** Uses the format that `read` has reported, or else the topic's default. */
-  async loadFor(message: InputMessage, side: RecordSide): Promise<PayloadEncoder | undefined> {
+  async loadFor(
+    message: InputMessage,
+    side: RecordSide,
+    topicEncoder: PayloadEncoder | undefined,
+  ): Promise<PayloadEncoder | undefined> {
     if ((message[side] ?? null) === null || `${side}NotDecoded` in message) return undefined;
     const format = message[`${side}Format`];
-    const wasDecoded = format !== undefined || `${side}Checksum` in message;
-    // Text from `read` stays text, even if the topic has a schema.
-    if ('offset' in message && !wasDecoded) return undefined;
+    const isDecodedExport = `${side}Checksum` in message && topicEncoder?.format.name === 'schema';
+    if (format === undefined || (isDecodedExport && schemaKinds.includes(format))) return topicEncoder;
     const cacheKey = `${side} ${format}`;
-    if (!this.#encoders.has(cacheKey)) this.#encoders.set(cacheKey, await this.#load(side, format));
-    return this.#encoders.get(cacheKey);
-  }
-
-  async #load(side: RecordSide, format: unknown): Promise<PayloadEncoder | undefined> {
-    if (format !== undefined) {
-      const name = format === 'json' ? 'json-schema' : String(format);
-      return (await this.loadOptions({ [`${side}-format`]: name })).get(side);
+    if (!this.#encoders.has(cacheKey)) {
+      const options = { [`${side}-format`]: format === 'json' ? 'json-schema' : String(format) };
+      this.#encoders.set(cacheKey, await loadSelectedEncoder(options, side, this.#target));
     }
-    const root = this.#root;
-    const choices = await findNearestChoices(root, root);
-    const context = { registry: this.#registry, choices, folder: root, root, l10n };
-    const loaded = await loadTopicEncoders(this.#topic, context, [side]);
-    if ('failure' in loaded) throw new Error(loaded.failure.message);
-    return loaded.encoders.get(side);
+    return this.#encoders.get(cacheKey);
   }
 }
 

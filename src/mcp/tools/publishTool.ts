@@ -3,12 +3,14 @@
 import { errorMessage } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import type { SentRecord } from '../../client/model.ts';
+import { EncodingError } from '../../client/produce/encoding/payloadEncoders.ts';
+import { planPublishing } from '../../client/produce/planPublishing.ts';
 import { PublishPipeline } from '../../client/produce/publishPipeline.ts';
 import { SendError } from '../../client/produce/send/sendError.ts';
-import { createSendSettings } from '../../client/produce/send/sendSettings.ts';
 import type { PublishWarning } from '../../client/produce/stages/publishStage.ts';
 import { suggestCompression } from '../../client/produce/stages/topicLimits.ts';
 import type { StreamPublishFailure } from '../../client/produce/streamPublisher.ts';
+import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { LineError } from '../../formats/messages/lineError.ts';
 import { z } from '../mcpLibraries.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
@@ -28,7 +30,7 @@ const input = z.strictObject({
   keySchema: z.string().optional(),
   valueSchema: z.string().optional().describe('A registry subject, or a schema file in the workspace'),
   valueMessage: z.string().optional().describe('Protobuf message name'),
-  mapSchemaIds: z.boolean().optional(),
+  mapSchemaIds: z.boolean().optional().describe('false keeps foreign schema IDs'),
   ...sendArguments,
 });
 
@@ -50,30 +52,44 @@ export const publishTool = defineTool({
     const { topics } = await service.metadata();
     const warnings: string[] = [];
     const sent = new Map<number, SentRecord>();
-    const settings = createSendSettings(service, args, (text) => warnings.push(toArgumentNames(text)));
-    const pipeline = new PublishPipeline({
+    const rejectInput = (error: unknown): never => {
+      const place = error instanceof LineError ? `messages[${error.line}]: ` : '';
+      let reason = errorMessage(error) + suggestCompression(error, args.compression);
+      if (error instanceof EncodingError && error.hint !== undefined) reason += ` ${error.hint}`;
+      throw new Error(`No message was sent. ${place}${toArgumentNames(reason)}`);
+    };
+    const target = {
       service,
       registry,
       topic,
+      choices: await findNearestChoices(root, root),
+      folder: root,
       root,
-      keepsPartition: true,
-      hintSyntax: 'options',
       l10n: englishLocalizer,
-      produceOptions: { ...settings, signal },
+      onWarning: (text: string) => warnings.push(toArgumentNames(text)),
+    };
+    const plan = await planPublishing(target, {
+      partitioner: args.partitioner,
+      compression: args.compression,
+      mapsSchemaIds: args.mapSchemaIds,
+      'key-format': args.keyFormat,
+      'key-schema': args.keySchema,
+      'value-format': args.valueFormat,
+      'value-schema': args.valueSchema,
+      'value-message': args.valueMessage,
+    }).catch(rejectInput);
+    const pipeline = new PublishPipeline({
+      ...target,
+      encoders: plan.encoders,
+      keepsPartition: false,
+      hintSyntax: 'options',
+      produceOptions: { ...plan.sendSettings, signal },
       onWarning: ({ kind, line, text }) =>
         warnings.push(`messages[${line}]: ${toArgumentNames(text)}${warningHints[kind] ?? ''}`),
       onAcknowledged: ({ line }, result) => sent.set(line, result),
     });
-    const messages = await encodeInput(args, registry, root, (text) => warnings.push(text))
-      .then(async (encoded) => {
-        await pipeline.validate(() => [encoded]);
-        return encoded;
-      })
-      .catch((error: unknown) => {
-        const place = error instanceof LineError ? `messages[${error.line}]: ` : '';
-        const reason = errorMessage(error) + suggestCompression(error, args.compression);
-        throw new Error(`No message was sent. ${place}${toArgumentNames(reason)}`);
-      });
+    const messages = await encodeInput(args.messages, plan, target).catch(rejectInput);
+    await pipeline.validate(() => [messages]).catch(rejectInput);
     const mark = await capturePublishMark(service);
     const { failure, lineError } = await pipeline.send(() => [messages]);
     if (lineError !== undefined) throw lineError;

@@ -12,7 +12,7 @@ import { describeOutcomeLines, describeOutcomes } from '../../client/produce/des
 import type { LineMessage } from '../../client/produce/input/messageReader.ts';
 import { PublishPipeline } from '../../client/produce/publishPipeline.ts';
 import { countInDoubt } from '../../client/produce/send/sendError.ts';
-import type { SendSettings } from '../../client/produce/send/sendSettings.ts';
+import { createSendSettings, type SendSettings } from '../../client/produce/send/sendSettings.ts';
 import { SentOffsets } from '../../client/produce/send/sentOffsets.ts';
 import { TopicComparison } from '../../client/produce/stages/topicComparison.ts';
 import { suggestCompression, type TopicLimits } from '../../client/produce/stages/topicLimits.ts';
@@ -42,7 +42,7 @@ import { randomSeed } from './variables.ts';
 export interface PublishContext extends EncoderContext {
   readonly service: ClusterService;
   readonly l10n: Localizer;
-  /** By default, keys use murmur2 and nothing is compressed. */
+  /** By default, keys follow the topic's partitioner, and nothing is compressed. */
   readonly sendSettings?: SendSettings;
   /** Returns the random seed of the next block. The same seeds generate the same data. */
   readonly nextRandomSeed?: () => number;
@@ -267,7 +267,8 @@ export async function dryRunPrepared(
 
 function toPipelineOptions({ plan, context }: PreparedProducer, { signal }: PublishOptions) {
   const { service, registry, l10n } = context;
-  const produceOptions = { ...context.sendSettings, acks: plan.acks, signal };
+  const { sendSettings = createSendSettings(service, {}, () => {}) } = context;
+  const produceOptions = { ...sendSettings, acks: plan.acks, signal };
   return { service, registry, l10n, topic: plan.topic.text, keepsPartition: true, produceOptions };
 }
 

@@ -2,7 +2,6 @@
  * Preserves the meaning of exported keys and values in the target cluster. One that is encoded again keeps
  * its type. One that keeps its bytes must have a schema ID that the registry resolves to the same data.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { DecodedPayload } from '../../../formats/messages/decoded.ts';
 import {
@@ -27,6 +26,7 @@ import {
   needsEncoding,
   type PayloadEncoder,
   type PayloadEncoders,
+  withHint,
   withPayload,
 } from './payloadEncoders.ts';
 import { TargetSchemas } from './targetSchemas.ts';
@@ -35,28 +35,18 @@ export interface SchemaTarget {
   readonly topic: string;
   readonly registry: RegistryService | undefined;
   /**
-   * The handling of a schema ID that means something else in the registry:
-   * - `keep`: warn.
-   * - `map`: replace it, or reject the line.
-   * - `mapOrKeep`: replace it, or warn.
+   * The handling of a schema ID that means something else in the registry. By default, it is replaced, unless
+   * that would lose fields. If true, fields can be lost. If false, the bytes are kept.
    */
-  readonly foreignIds: 'keep' | 'map' | 'mapOrKeep';
-  /** A sentence that names the front end's option for `map`. */
-  readonly mapAdvice?: string | undefined;
+  readonly mapsSchemaIds?: boolean | undefined;
 }
-
-/** If IDs are kept, later messages of a type are not decoded, so that a large file is sent at full speed. */
-const maxChecksPerType = 20;
-const maxCountedTypes = 1_000;
 
 export class ExportedSchemas {
   readonly #target: SchemaTarget;
   readonly #l10n: Localizer;
   readonly #onWarning: (line: number, text: string) => void;
   readonly #warnings = new Set<string>();
-  readonly #checkCounts = new BoundedMap<string, number>(maxCountedTypes);
-  /** Undefined without a registry, and after it has failed. */
-  #schemas: TargetSchemas | undefined;
+  readonly #schemas: TargetSchemas | undefined;
 
   constructor(target: SchemaTarget, l10n: Localizer, onWarning: (line: number, text: string) => void) {
     this.#target = target;
@@ -67,7 +57,7 @@ export class ExportedSchemas {
 
   /** Returns false if `resolve` has nothing to do. Such a line needs no promise. */
   appliesTo({ members }: ParsedMessage): boolean {
-    if (this.#target.foreignIds === 'map') return true;
+    if (this.#target.mapsSchemaIds) return true;
     const hasChecksum = members.has('valueChecksum') || members.has('keyChecksum');
     return hasChecksum || members.has('schema') || members.has('keySchema');
   }
@@ -94,8 +84,7 @@ export class ExportedSchemas {
           'The exported schemas cannot be compared with the registry. {0}',
           error.message,
         );
-        this.#rejectOrWarn('registry', line, text);
-        this.#schemas = undefined;
+        throw createIdError(line, text);
       }
     }
     return result;
@@ -112,15 +101,14 @@ export class ExportedSchemas {
     if (!bytes) return undefined;
     if (encoder !== undefined && needsEncoding(parsed, side, encoder))
       return this.#keepType(parsed, side, encoder, line);
-    if (editedSides.includes(side)) return undefined;
+    if (editedSides.includes(side) || this.#target.mapsSchemaIds === false) return undefined;
     const frame = readFrame(side, bytes, message.headers ?? [], this.#target.registry?.idBytes);
     if (frame === undefined || frame.schema.type === 'glue' || frame.schema.type === 'azure')
       return undefined;
-    if (!this.#needsCheck(frame, side)) return undefined;
     const exported = readExportedPayload(members, side);
     if (exported !== undefined) return this.#checkId(message, exported, frame, line);
     // A long can resemble a schema ID.
-    if (this.#target.foreignIds === 'map' && !members.has(`${side}Checksum`))
+    if (this.#target.mapsSchemaIds && !members.has(`${side}Checksum`))
       this.#warn(
         'undecoded',
         line,
@@ -132,16 +120,6 @@ export class ExportedSchemas {
     return undefined;
   }
 
-  #needsCheck({ schema }: SchemaFrame, side: RecordSide): boolean {
-    if (this.#target.foreignIds !== 'keep') return true;
-    if (this.#warnings.has('foreign')) return false;
-    const key = side + ('id' in schema ? schema.id : JSON.stringify(schema));
-    const count = this.#checkCounts.get(key) ?? 0;
-    if (count >= maxChecksPerType) return false;
-    this.#checkCounts.set(key, count + 1);
-    return true;
-  }
-
   async #keepType(
     parsed: ParsedMessage,
     side: RecordSide,
@@ -150,7 +128,8 @@ export class ExportedSchemas {
   ): Promise<MessageToSend | undefined> {
     const { schema } = encoder;
     const exported = readExportedPayload(parsed.members, side);
-    if (schema === undefined || exported === undefined || exported.name === schema.name) return undefined;
+    if (schema === undefined || exported === undefined) return undefined;
+    if (exported.name === schema.name && encoder.problem === undefined) return undefined;
     if (exported.name === undefined) {
       const isSelected = encoder.format.name === 'schema' && encoder.format.message !== undefined;
       if (isSelected || schema.messages.length < 2 || this.#warnings.has('unnamed')) return undefined;
@@ -167,9 +146,13 @@ export class ExportedSchemas {
       const editedSides = parsed.editedSides.filter((edited) => edited === side);
       return encodeMessage(
         { ...parsed, editedSides },
-        new Map([[side, { ...encoder, schema: typed }]]),
+        new Map([[side, { ...encoder, schema: typed, problem: undefined }]]),
         line,
       );
+    }
+    if (!encoder.isExplicit) {
+      const template = '"{0}" was exported as {1}, but the topic has no schema of that type.';
+      throw withHint(new EncodingError(line, template, side, exported.name), side, encoder);
     }
     const text = this.#l10n.t(
       '"{0}" was exported as {1}, but is encoded as {2}. To keep the type, register or select its schema.',
@@ -205,13 +188,12 @@ export class ExportedSchemas {
     const [schemas, l10n] = [this.#schemas, this.#l10n];
     if (schemas === undefined) return undefined;
     const { side } = exported;
-    const { foreignIds, mapAdvice = '' } = this.#target;
     const exists = await schemas.hasSchema(frame.schema, side);
     const decoded = exists ? await schemas.decode(message, side) : undefined;
     if (await this.#isSameSchema(schemas, decoded, exported, frame)) return undefined;
-    const mapped = foreignIds === 'keep' ? undefined : await this.#mapId(schemas, message, exported, frame);
+    const mapped = await this.#mapId(schemas, message, exported, frame, line);
     if (mapped !== undefined) {
-      if (foreignIds === 'mapOrKeep')
+      if (!this.#target.mapsSchemaIds)
         this.#warn(
           'mapped',
           line,
@@ -231,12 +213,7 @@ export class ExportedSchemas {
       'Register the exported schema in the subject {0} first.',
       this.#getSubject(side),
     );
-    this.#rejectOrWarn(
-      'foreign',
-      line,
-      `${problem} ${foreignIds === 'keep' ? mapAdvice : registerAdvice}`.trim(),
-    );
-    return undefined;
+    throw createIdError(line, `${problem} ${registerAdvice}`);
   }
 
   async #isSameSchema(
@@ -268,6 +245,7 @@ export class ExportedSchemas {
     message: MessageToSend,
     exported: ExportedPayload,
     frame: SchemaFrame,
+    line: number,
   ): Promise<MessageToSend | undefined> {
     const { side, name, json } = exported;
     const topicSubject = this.#getSubject(side);
@@ -288,7 +266,13 @@ export class ExportedSchemas {
     }
     for (const encoder of others) {
       const encoded = encoder.encode(json);
-      if (encoded.problems === undefined) return withPayload(message, side, encoded.bytes);
+      if (encoded.problems !== undefined) continue;
+      if (this.#target.mapsSchemaIds || !losesFields(encoder, frame, encoded.bytes))
+        return withPayload(message, side, encoded.bytes);
+      const template = '"{0}" can lose Protobuf fields, because the schema in this registry differs.';
+      const error = new EncodingError(line, template, side);
+      error.hint = `To accept that, add --map-schema-ids. ${keepHint}`;
+      throw error;
     }
     return undefined;
   }
@@ -297,16 +281,29 @@ export class ExportedSchemas {
     return `${this.#target.topic}-${side}`;
   }
 
-  #rejectOrWarn(kind: string, line: number, text: string): void {
-    if (this.#target.foreignIds === 'map') throw new EncodingError(line, '{0}', text);
-    this.#warn(kind, line, text);
-  }
-
   #warn(kind: string, line: number, text: string): void {
     if (this.#warnings.has(kind)) return;
     this.#warnings.add(kind);
     this.#onWarning(line, text);
   }
+}
+
+const keepHint = 'To keep the bytes, add --no-map-schema-ids.';
+
+function createIdError(line: number, text: string): EncodingError {
+  const error = new EncodingError(line, '{0}', text);
+  error.hint = keepHint;
+  return error;
+}
+
+/**
+ * An encoder rejects a field of the JSON that its schema lacks. The JSON has no unknown Protobuf fields, so
+ * only the size of the data shows their loss.
+ */
+function losesFields(encoder: TopicEncoder, frame: SchemaFrame, encoded: Uint8Array): boolean {
+  if (encoder.kind !== 'PROTOBUF') return false;
+  const original = readMessageIndexes(frame)?.body ?? frame.body;
+  return encoded.length < encoder.addFrame(original).length;
 }
 
 function hasExportedJson(decoded: DecodedPayload | undefined, { json }: ExportedPayload): boolean {

@@ -25,12 +25,17 @@ export interface PayloadEncoder {
    * default encoder of a topic, they keep their bytes.
    */
   readonly isExplicit: boolean;
+  /** The localized reason why the topic's schema cannot be chosen or used. New data is then rejected. */
+  readonly problem?: string | undefined;
 }
 
 export type PayloadEncoders = ReadonlyMap<RecordSide, PayloadEncoder>;
 
 /** A key or value that its schema or format cannot represent. */
-export class EncodingError extends LineError {}
+export class EncodingError extends LineError {
+  /** A sentence that names the options that decide, in the terms of the command line. */
+  hint: string | undefined;
+}
 
 /** A decoded key or value of an export was edited, and its schema or format is unknown. */
 export class MissingEncoderError extends LineError {
@@ -56,11 +61,27 @@ export function encodeValue(value: Buffer, encoders: PayloadEncoders, line: numb
     const option = keyEncoder.schema === undefined ? '--key-format' : '--key-schema';
     throw new EncodingError(line, `${option} requires lines with a key, such as {"key":1,"value":2}.`);
   }
-  if (encoder === undefined) return value;
-  if (!isUtf8(value)) throw new EncodingError(line, 'This is not valid UTF-8.');
+  if (encoder === undefined || isPlainString(encoder.format)) return value;
+  if (!isUtf8(value)) throw withHint(new EncodingError(line, 'This is not valid UTF-8.'), 'value', encoder);
   const encoded = encodeText(value.toString(), encoder);
-  if (typeof encoded === 'string') throw new EncodingError(line, errorTemplates.value, encoded);
-  return encoded;
+  if (typeof encoded !== 'string') return encoded;
+  throw withHint(new EncodingError(line, errorTemplates.value, encoded), 'value', encoder);
+}
+
+function isPlainString(format: DataFormat): boolean {
+  return format.name === 'string' && format.encoding === 'utf8';
+}
+
+/** Names the options that override the topic's encoder. */
+export function withHint(error: EncodingError, side: RecordSide, encoder: PayloadEncoder): EncodingError {
+  if (encoder.isExplicit) return error;
+  error.hint = `To send the ${side} unchanged, add --${side}-format string.`;
+  if (encoder.format.name !== 'schema') return error;
+  const option = encoder.schema?.messages.length
+    ? `--${side}-message or --${side}-schema`
+    : `--${side}-schema`;
+  error.hint = `To select a schema, add ${option}. ${error.hint}`;
+  return error;
 }
 
 /**
@@ -134,8 +155,8 @@ function keepsBytes(
   const wasDecoded = members.has(schemaFieldNames[side]) || members.has(checksumFieldNames[side]);
   // The user has removed the bytes of a decoded side, so only its JSON is left.
   if (wasDecoded && exactJson === undefined) return isBinary && !isExplicit;
-  if (schema !== undefined) return isBinary || members.has(schemaFieldNames[side]);
   if (!isExplicit && members.has('offset')) return true;
+  if (format.name === 'schema') return isBinary || members.has(schemaFieldNames[side]);
   if (exactJson === undefined) return isBinary;
   // JSON cannot represent every detail of the bytes, such as the width of a number in MessagePack.
   const decoded = decodeWithFormat(bytes, format);
@@ -161,7 +182,7 @@ function encodeSide(
   if (typeof second !== 'string') return second;
   const mayBeValue = encoder.isExplicit && side === 'value' && !members.has('offset');
   const hint = mayBeValue ? ' If the whole line is the value, add --format text.' : '';
-  throw new EncodingError(line, errorTemplates[side], encoded + hint);
+  throw withHint(new EncodingError(line, errorTemplates[side], encoded + hint), side, encoder);
 }
 
 /**
@@ -203,7 +224,8 @@ const numberPatterns: Partial<Record<DataFormat['name'], RegExp>> = {
  * Returns the bytes, or the reason why the text cannot be encoded. The reason may quote untrusted text and is
  * printed to a terminal, so its control characters are escaped.
  */
-function encodeText(text: string, { format, schema }: PayloadEncoder): Uint8Array | string {
+function encodeText(text: string, { format, schema, problem }: PayloadEncoder): Uint8Array | string {
+  if (problem !== undefined) return escapeUnprintable(problem);
   if (schema !== undefined) {
     const encoded = schema.encode(text);
     if (encoded.problems === undefined) return encoded.bytes;

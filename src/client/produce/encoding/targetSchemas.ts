@@ -13,13 +13,19 @@ import { noChoices } from '../../schemas/topicChoices.ts';
 const maxVersionsPerSubject = 20;
 const maxCachedLookups = 1_000;
 
+interface VersionEncoder {
+  readonly encoder: TopicEncoder;
+  /** Set if the version has a rule that Eddy cannot apply. */
+  readonly problem?: string;
+}
+
 export class TargetSchemas {
   readonly #topic: string;
   readonly #registry: RegistryService;
   readonly #l10n: Localizer;
   readonly #decoder: SchemaDecoder;
   readonly #knownIds = new BoundedMap<string, boolean>(maxCachedLookups);
-  readonly #encoders = new BoundedMap<string, readonly TopicEncoder[]>(maxCachedLookups);
+  readonly #encoders = new BoundedMap<string, readonly VersionEncoder[]>(maxCachedLookups);
 
   constructor(topic: string, registry: RegistryService, l10n: Localizer) {
     this.#topic = topic;
@@ -64,25 +70,30 @@ export class TargetSchemas {
   async *findEncoders(name: string | undefined, subjects: readonly string[]): AsyncGenerator<TopicEncoder> {
     const recordSubjects = name === undefined ? [] : [`${this.#topic}-${name}`, name];
     for (const subject of new Set([...subjects, ...recordSubjects])) {
-      for (const encoder of this.#encoders.get(subject) ?? (await this.#loadSubject(subject))) {
+      for (const { encoder, problem } of this.#encoders.get(subject) ?? (await this.#loadSubject(subject))) {
         const typed = name === undefined ? encoder : encoder.forType(name);
-        if (typed !== undefined) yield typed;
+        if (typed === undefined) continue;
+        // An older version without the rule would store the same fields unprotected.
+        if (problem !== undefined) throw new RegistryError('rejected', problem);
+        yield typed;
       }
     }
   }
 
-  async #loadSubject(subject: string): Promise<readonly TopicEncoder[]> {
+  async #loadSubject(subject: string): Promise<readonly VersionEncoder[]> {
     const context = { registry: this.#registry, choices: noChoices, folder: '.', l10n: this.#l10n };
     const request = { topic: this.#topic, side: 'value', kind: undefined, message: undefined } as const;
     const versions = (await this.#registry.versions(subject)).toSorted((left, right) => right - left);
-    const encoders: TopicEncoder[] = [];
+    const encoders: VersionEncoder[] = [];
     for (const version of versions.slice(0, maxVersionsPerSubject)) {
       const loaded = await loadEncoder(
         { ...request, origin: { type: 'subject', subject, version } },
         context,
       );
       if (loaded.failure?.cause === 'registry') throw new RegistryError('rejected', loaded.failure.message);
-      if (loaded.failure === undefined) encoders.push(loaded.encoder);
+      if (loaded.failure === undefined) encoders.push(loaded);
+      else if (loaded.local !== undefined)
+        encoders.push({ encoder: loaded.local, problem: loaded.failure.message });
     }
     this.#encoders.set(subject, encoders);
     return encoders;

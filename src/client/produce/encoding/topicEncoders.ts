@@ -1,10 +1,23 @@
-/** Finds the schema or format that a topic's keys and values use if the user selects none. */
+/** Finds the schemas and formats that are declared for a topic, without reading its messages. */
 import { type DataFormat, readFormat } from '../../../formats/kafkaFile/formats.ts';
-import { parseSchemaOrigin } from '../../../formats/schema/origin.ts';
+import { parseSchemaOrigin, type RequestedSchema } from '../../../formats/schema/origin.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
 import { type EncoderContext, type EncoderFailure, loadEncoder } from '../../schemas/encoder.ts';
 import { findTopicChoice, type TopicChoices } from '../../schemas/topicChoices.ts';
 import type { PayloadEncoder, PayloadEncoders } from './payloadEncoders.ts';
+
+/** Selects the topic's entry in `.eddy/schemas.json`, or else its subject. */
+export const topicSchemaRequest: RequestedSchema = {
+  kind: undefined,
+  origin: parseSchemaOrigin(''),
+  message: undefined,
+};
+
+/** Returns true if the topic's entry in `.eddy/schemas.json` selects a schema. */
+export function hasSchemaEntry(choices: TopicChoices, topic: string, side: RecordSide): boolean {
+  const { file, subject } = findTopicChoice(choices, topic, side) ?? {};
+  return (file ?? subject) !== undefined || findTopicFormat(choices, topic, side)?.name === 'schema';
+}
 
 /** Returns the topic's `format` in `.eddy/schemas.json`, unless that format is only for reading. */
 export function findTopicFormat(
@@ -33,7 +46,7 @@ export async function loadTopicEncoders(
       encoders.set(side, { format, isExplicit: false });
       continue;
     }
-    const requested = format ?? { kind: undefined, origin: parseSchemaOrigin(''), message: undefined };
+    const requested = format ?? topicSchemaRequest;
     const loaded = await loadEncoder({ ...requested, topic, side }, context);
     if (loaded.failure === undefined) {
       const schema = loaded.encoder;
@@ -44,9 +57,8 @@ export async function loadTopicEncoders(
       });
       continue;
     }
-    const { file, subject } = findTopicChoice(context.choices, topic, side) ?? {};
     const isMissing = loaded.failure.cause === 'noRegistry' || loaded.failure.toRegister !== undefined;
-    if (!isMissing || (format ?? file ?? subject) !== undefined) return { failure: loaded.failure };
+    if (!isMissing || hasSchemaEntry(context.choices, topic, side)) return { failure: loaded.failure };
   }
   return { encoders };
 }

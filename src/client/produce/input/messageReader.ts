@@ -25,6 +25,7 @@ import { isDroppedField } from '../../../formats/messages/jsonLines/jsonLine.ts'
 import {
   type MessageParseResult,
   type ParsedMessage,
+  readExportedOffset,
   readJsonLine,
   readJsonText,
 } from '../../../formats/messages/jsonLines/readJsonLine.ts';
@@ -45,6 +46,10 @@ import { toRowType } from './rowTypes.ts';
 export interface LineMessage extends MessageToSend {
   /** The first line of the message, starting at 1. */
   readonly line: number;
+  /** The offset in an export. */
+  readonly offset?: number | undefined;
+  /** If true, `partition` applies even if the keys of other messages determine theirs. */
+  readonly isPinned?: boolean;
 }
 
 /** A line that needs the registry is a promise, which must settle before the next line is read. */
@@ -150,7 +155,13 @@ class MessageReader {
   async #readWhole(): Promise<readonly LineMessage[]> {
     this.#options.onFormat?.('whole');
     const value = await this.#input.readWhole();
-    return value.length === 0 ? [] : [this.#toValueMessage(value, 1)];
+    if (value.length === 0) return [];
+    const { encoders, overrides = {} } = this.#options;
+    if (encoders?.get('value')?.isExplicit !== false || isJsonBytes(value))
+      return [this.#toValueMessage(value, 1)];
+    // Other data is a finished payload, to which the topic's encoder does not apply.
+    const keyEncoders = new Map([...encoders].filter(([side]) => side === 'key'));
+    return [withLine(new OverridingEncoder(overrides, keyEncoders).encodePlain({ value }, 1), 1)];
   }
 
   *#readToolLines(block: Buffer, tool: ToolFormat): Generator<PendingMessage> {
@@ -316,11 +327,12 @@ class MessageReader {
     let message = this.#overriding?.encodeParsed(parsed, line);
     message ??= encoders === undefined ? parsed.message : encodeMessage(parsed, encoders, line);
     this.#warner.checkMessage(parsed, message, line);
-    return withLine(message, line);
+    return withLine(message, line, readExportedOffset(parsed));
   }
 }
 
 /** Copies the fields by name, because spreading them is slow. */
-function withLine({ partition, timestamp, key, value, headers }: MessageToSend, line: number): LineMessage {
-  return { line, partition, timestamp, key, value, headers };
+function withLine(message: MessageToSend, line: number, offset?: number): LineMessage {
+  const { partition, timestamp, key, value, headers } = message;
+  return { line, offset, partition, timestamp, key, value, headers };
 }

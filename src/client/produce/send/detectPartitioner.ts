@@ -4,19 +4,23 @@
  */
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { ClusterService } from '../../clusterService.ts';
-import { sampleTopic } from '../../formats/loadTopicShape.ts';
+import { trySampleTopic } from '../../formats/loadTopicShape.ts';
 import { hashKey, type PartitionerName, partitionerNames, partitionForKey } from './partitioner.ts';
 
 export type KeySampleSource = Pick<ClusterService, 'offsets' | 'read' | 'listOwnRanges'>;
 
-type Detection = Promise<PartitionerName | undefined>;
+type Detection = Promise<{
+  /** Undefined if the sample is inconclusive. */
+  readonly partitioner: PartitionerName | undefined;
+  /** False if a part of the topic could not be read in time. */
+  readonly isComplete: boolean;
+}>;
 
 interface KeyPlacement {
   readonly key: Uint8Array;
   readonly partition: number;
 }
 
-const timeoutMs = 3_000;
 /** Lets a preview and its send, or the blocks of a `.kafka` file, share one sample. */
 const maxAgeMs = 10_000;
 /** The limit for the probability that a hash matches the sample by chance. */
@@ -24,7 +28,7 @@ const maxChance = 0.01;
 
 const detections = new WeakMap<KeySampleSource, Map<string, Detection>>();
 
-/** Returns undefined if the sample is inconclusive, or cannot be read in time. Never rejects. */
+/** Never rejects. */
 export function detectPartitioner(
   service: KeySampleSource,
   topic: string,
@@ -35,12 +39,7 @@ export function detectPartitioner(
   const cacheKey = `${topic} ${partitionCount}`;
   const cached = cache.get(cacheKey);
   if (cached !== undefined) return cached;
-  const detection: Detection = new Promise((resolve) => {
-    const timer = setTimeout(resolve, timeoutMs, undefined);
-    void sampleKeys(service, topic, partitionCount)
-      .then(resolve, () => resolve(undefined))
-      .finally(() => clearTimeout(timer));
-  });
+  const detection = sampleKeys(service, topic, partitionCount);
   cache.set(cacheKey, detection);
   setTimeout(() => cache.delete(cacheKey), maxAgeMs).unref();
   return detection;
@@ -48,19 +47,23 @@ export function detectPartitioner(
 
 /** The messages of applications take precedence. Eddy's own messages decide for a topic that was imported. */
 async function sampleKeys(service: KeySampleSource, topic: string, partitionCount: number): Detection {
-  const readTimeoutMs = timeoutMs / 2;
+  let isComplete = true;
+  const onIncomplete = (): void => {
+    isComplete = false;
+  };
   let hasOwnMessages = false;
-  const others = await sampleTopic(service, topic, {
-    readTimeoutMs,
+  const others = await trySampleTopic(service, topic, {
+    onIncomplete,
     async listSkipped() {
       const ranges = await service.listOwnRanges(topic);
       hasOwnMessages = ranges.length > 0;
       return ranges;
     },
   });
-  const detected = inferPartitioner(others, partitionCount);
-  if (detected !== undefined || !hasOwnMessages) return detected;
-  return inferPartitioner(await sampleTopic(service, topic, { readTimeoutMs }), partitionCount);
+  let partitioner = inferPartitioner(others, partitionCount);
+  if (partitioner === undefined && hasOwnMessages && isComplete)
+    partitioner = inferPartitioner(await trySampleTopic(service, topic, { onIncomplete }), partitionCount);
+  return { partitioner, isComplete };
 }
 
 /** Returns the partitioner that explains the majority of the keys. The more common one wins a tie. */

@@ -7,7 +7,7 @@ import { type PartitionerName, partitionerNames } from './partitioner.ts';
 export const partitionerChoices = ['auto', ...partitionerNames] as const;
 
 export interface SendChoices {
-  /** If undefined, murmur2 is used, with a warning if the topic uses another hash. */
+  /** The default is `auto`, which uses murmur2 unless the topic's keys show another hash. */
   readonly partitioner?: (typeof partitionerChoices)[number] | undefined;
   readonly compression?: CompressionChoice | undefined;
 }
@@ -16,7 +16,7 @@ export type SendSettings = Pick<ProduceOptions, 'choosePartitioner' | 'compressi
 
 /** Returns the settings of the editor and the dashboard. */
 export function followTopic(service: KeySampleSource): SendSettings {
-  return createSendSettings(service, { partitioner: 'auto', compression: 'auto' }, () => {});
+  return createSendSettings(service, { compression: 'auto' }, () => {});
 }
 
 /**
@@ -25,23 +25,17 @@ export function followTopic(service: KeySampleSource): SendSettings {
  */
 export function createSendSettings(
   service: KeySampleSource,
-  { partitioner, compression }: SendChoices,
+  { partitioner = 'auto', compression }: SendChoices,
   onWarning: (text: string) => void,
 ): SendSettings {
   const choose = async (topic: string, partitionCount: number): Promise<PartitionerName> => {
-    if (partitioner !== undefined && partitioner !== 'auto') return partitioner;
+    if (partitioner !== 'auto') return partitioner;
     const detected = await detectPartitioner(service, topic, partitionCount);
-    if (partitioner === 'auto') {
-      if (detected !== undefined) return detected;
+    if (detected.partitioner === undefined && !detected.isComplete)
       onWarning(
-        `Eddy uses murmur2, because the readable messages of ${topic} do not identify a hash. To select another one, pass its name to --partitioner.`,
+        `Eddy could not read ${topic} to detect its partitioner, and uses murmur2. To select one, add --partitioner.`,
       );
-    } else if (detected !== undefined && detected !== 'murmur2') {
-      onWarning(
-        `The keys of ${topic} are partitioned with ${detected}, but Eddy uses murmur2. A key can go to another partition, where a tombstone does not delete its earlier values. Add --partitioner auto.`,
-      );
-    }
-    return 'murmur2';
+    return detected.partitioner ?? 'murmur2';
   };
   const chosen = new Map<string, Promise<PartitionerName>>();
   return {

@@ -1,5 +1,6 @@
 /** The checks and transformations between encoding and sending. Every front end uses this list. */
 import type { LineMessage } from '../input/messageReader.ts';
+import { createOriginalPartitionStage } from './originalPartitionStage.ts';
 import type { PublishStage, StageContext } from './publishStage.ts';
 import { createRetryHeaderStage } from './retryHeaderStage.ts';
 import { createTimestampWarner, withoutTimestamps } from './timestampWarner.ts';
@@ -15,6 +16,7 @@ export function createStages(context: StageContext): readonly PublishStage[] {
   const stages: PublishStage[] = [createRetryHeaderStage(context)];
   if (context.comparesShape !== false) stages.push(createShapeStage(context));
   stages.push(createTimestampStage(context));
+  if (!context.keepsPartition) stages.push(createOriginalPartitionStage(context));
   return stages;
 }
 

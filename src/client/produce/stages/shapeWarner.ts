@@ -20,6 +20,7 @@ import {
   withRegistryTimeout,
 } from '../../schemas/registryService.ts';
 import { findTopicChoice, type TopicChoices } from '../../schemas/topicChoices.ts';
+import type { PayloadEncoders } from '../encoding/payloadEncoders.ts';
 import type { LineMessage } from '../input/messageReader.ts';
 
 export interface ComparedTopic {
@@ -31,6 +32,8 @@ export interface ComparedTopic {
   readonly root?: string | undefined;
   /** The content of `.eddy/schemas.json`. By default, it is read from `root`. */
   readonly choices?: TopicChoices | undefined;
+  /** The encoders of a plan. A side without one, or with an explicit one, needs no schema ID. */
+  readonly encoders?: PayloadEncoders | undefined;
   /** If set, a warning ends with its fix: a command-line option, or a line of a PRODUCER block. */
   readonly hintSyntax?: 'options' | 'block' | undefined;
 }
@@ -64,6 +67,8 @@ async function createSubjectWarner(target: ComparedTopic, choices: TopicChoices)
   for (const side of ['key', 'value'] as const) {
     const { subject = `${topic}-${side}`, frame } = findTopicChoice(choices, topic, side) ?? {};
     if (registry === undefined || frame === 'none') continue;
+    const encoder = target.encoders?.get(side);
+    if (target.encoders !== undefined && (encoder?.schema === undefined || encoder.isExplicit)) continue;
     const lookup = withRegistryTimeout(
       registry.versions(subject),
       getLookupTimeoutMs(registry),

@@ -7,12 +7,11 @@ import {
   findFrameStyles,
   hasIdPrefix,
 } from '../../../formats/messages/shape/frameStyle.ts';
-import { sampleTopic } from '../../formats/loadTopicShape.ts';
+import { trySampleTopic } from '../../formats/loadTopicShape.ts';
 import type { LineMessage } from '../input/messageReader.ts';
 import { type ComparedTopic, createShapeWarner, type ShapeWarner } from './shapeWarner.ts';
 
 const maxWarnings = 10;
-const timeoutMs = 3_000;
 
 /** Inputs that share an instance share its samples, and each warning is reported once for all of them. */
 export class TopicComparison {
@@ -51,12 +50,6 @@ export class TopicComparison {
  * The sample includes Eddy's own messages, because one with a foreign frame is a copy of an application's
  * message. The result is only advice, so it is empty after a failure or a timeout.
  */
-function loadFrameStyles({ service, topic }: ComparedTopic): Promise<FrameStyles> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(resolve, timeoutMs, {});
-    void sampleTopic(service, topic, { readTimeoutMs: timeoutMs / 2 })
-      .then(findFrameStyles)
-      .then(resolve, () => resolve({}))
-      .finally(() => clearTimeout(timer));
-  });
+async function loadFrameStyles({ service, topic }: ComparedTopic): Promise<FrameStyles> {
+  return findFrameStyles(await trySampleTopic(service, topic));
 }

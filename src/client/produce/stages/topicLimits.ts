@@ -77,7 +77,7 @@ export function checkLimits(
   checkSize(message, maxMessageBytes, compression);
   if (requiresKey && key === undefined)
     throw new LineError(line, 'The message has no key, but a compacted topic requires one.');
-  if (keepsPartition && partition !== undefined && partition >= partitionCount)
+  if ((keepsPartition || message.isPinned) && partition !== undefined && partition >= partitionCount)
     throw new LineError(line, 'The topic has no partition {0}. Partitions: {1}.', partition, partitionCount);
 }
 

@@ -78,6 +78,12 @@ export function readJsonText(text: string): MessageParseResult {
   return readJsonLine(Buffer.from(text.replace(/\p{Surrogate}/gu, escapeUnit)));
 }
 
+/** Returns the offset that a message had in the topic from which it was exported. */
+export function readExportedOffset({ message, members }: ParsedMessage): number | undefined {
+  const offset = message.partition === undefined ? Number.NaN : Number(members.get('offset'));
+  return Number.isSafeInteger(offset) ? offset : undefined;
+}
+
 /** The parsed members of a message whose key and value are text. A missing member is undefined. */
 export interface TextFields {
   readonly partition: unknown;

@@ -1,6 +1,7 @@
 /** Actions on the records in the list: copy, resend, keep, compare, filter by a field, and export. */
 
 import { toEditableText } from '../../../client/formats/editableText.ts';
+import { fetchTopicLimits } from '../../../client/produce/stages/topicLimits.ts';
 import { writeProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import { decodeLosslessText, formatHex } from '../../../formats/messages/bytes.ts';
 import { isRetryHeader } from '../../../formats/messages/deadLetters/deadLetter.ts';
@@ -8,6 +9,7 @@ import { listFailureHeaders } from '../../../formats/messages/deadLetters/readFa
 import { decodedText } from '../../../formats/messages/decoded.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import { toProducerText } from '../../../formats/messages/producerForm.ts';
+import type { Draft } from '../publish/publishRequests.ts';
 import type { TestMessageDependencies } from '../publish/testMessageActions.ts';
 import type { DashboardFrame } from '../viewSession.ts';
 import type { InspectedRecord } from './compare/diffMessages.ts';
@@ -89,7 +91,18 @@ export class RecordActions {
       const isError = record.headers.map((header) => failure.has(header) || isRetryHeader(header));
       text = { ...text, topic, headers: text.headers.filter((_, index) => !isError[index]) };
     }
-    this.#frame.post({ type: 'draft', draft: { ...text, copies: 1, stopAfter: null } });
+    let draft: Draft = { ...text, copies: 1, stopAfter: null };
+    if (topic === undefined && record.key !== null && (await this.#isCompacted(record.topic))) {
+      const { key, keyFormat } = text;
+      draft = { ...draft, original: { topic: record.topic, key, keyFormat, partition: record.partition } };
+    }
+    this.#frame.post({ type: 'draft', draft });
+  }
+
+  async #isCompacted(topic: string): Promise<boolean> {
+    const service = this.#frame.connection?.service;
+    const limits = service && (await fetchTopicLimits(service, topic).catch(() => undefined));
+    return limits?.requiresKey === true;
   }
 
   async #keep(record: StoredRecord | undefined): Promise<void> {

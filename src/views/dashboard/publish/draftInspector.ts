@@ -54,7 +54,7 @@ export class DraftInspector {
     this.#isExpired = false;
     const target = { service, topic };
     this.#target = target;
-    const detected = await detectPartitioner(service, topic, partitionCount);
+    const { partitioner: detected } = await detectPartitioner(service, topic, partitionCount);
     if (this.#target !== target || detected === this.#detected) return;
     this.#detected = detected;
     this.#onChange();

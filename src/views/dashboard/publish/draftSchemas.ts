@@ -5,29 +5,36 @@
 
 import { basename } from 'node:path';
 import type { Localizer } from '../../../base/localizer.ts';
+import type { ClusterService } from '../../../client/clusterService.ts';
+import { topicSchemaRequest } from '../../../client/produce/encoding/topicEncoders.ts';
 import type {
+  EncoderFailure,
   EncoderRequest,
   LoadedEncoder,
   RegistrationHint,
   TopicEncoder,
 } from '../../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../../client/schemas/recentEncoders.ts';
-import type { RegistryService } from '../../../client/schemas/registryService.ts';
+import { type RegistryService, withRegistryTimeout } from '../../../client/schemas/registryService.ts';
+import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
 import { isTemplate } from '../../../formats/kafkaFile/producerText.ts';
 import { schemaExampleText } from '../../../formats/kafkaFile/schemaExample.ts';
 import { type SchemaFormat, writeSchemaFormat } from '../../../formats/kafkaFile/schemaFormat.ts';
 import { parseSchemaFormat, tryEncoding } from '../../../formats/kafkaFile/schemaUses.ts';
 import type { TemplateFunctions } from '../../../formats/kafkaFile/template.ts';
-import { formatNameByKind, parseSchemaOrigin } from '../../../formats/schema/origin.ts';
+import { formatNameByKind } from '../../../formats/schema/origin.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
+import { withEncoders } from '../../../services/run/planEncoders.ts';
 import type { DashboardFrame } from '../viewSession.ts';
 import { type CompletionSources, completeValue } from './completeValue.ts';
 import type { SchemaStatus } from './publishProtocol.ts';
-import type { PublishRequest, SchemaAction, SchemaField } from './publishRequests.ts';
+import type { Draft, PublishRequest, SchemaAction, SchemaField } from './publishRequests.ts';
 
 export interface FormSchemas {
   readonly l10n: Localizer;
   load(request: EncoderRequest, registry: RegistryService | undefined): Promise<LoadedEncoder>;
+  /** Returns true if the topic's entry or its recent messages show a schema. */
+  showsSchema(service: ClusterService, topic: string, side: RecordSide): Promise<boolean>;
   /** Prompts for a schema. Returns undefined if the user cancels. */
   pick(
     topic: string,
@@ -39,6 +46,9 @@ export interface FormSchemas {
 }
 
 type Frame = Pick<DashboardFrame, 'connection' | 'post' | 'now'>;
+
+/** After this time, a topic that shows no schema does not wait for the registry. */
+const registryGraceMs = 500;
 
 export class DraftSchemas {
   readonly #frame: Frame;
@@ -63,6 +73,40 @@ export class DraftSchemas {
     const status = await this.#validate(field);
     if (this.#latestFields.get(side) === field)
       this.#frame.post({ type: 'schemaStatus', about: { side, topic, format, schema }, status });
+  }
+
+  /** Adds the current encoders to the plan of a draft. */
+  async loadForSend(
+    draft: Draft,
+    plan: ProducerPlan,
+    registry: RegistryService | undefined,
+  ): Promise<{ readonly plan: ProducerPlan } | { readonly failure: EncoderFailure }> {
+    for (const side of ['key', 'value'] as const) {
+      if (side === 'key' ? draft.key === '' : draft.tombstone) continue;
+      const format = draft[`${side}Format`];
+      const failure = await this.#findHiddenSchema({
+        side,
+        topic: draft.topic,
+        format,
+        schema: '',
+        text: null,
+      });
+      if (failure !== undefined) return { failure };
+    }
+    return await withEncoders(plan, (request) => this.#deps.load(request, registry));
+  }
+
+  /** Returns the failure that kept the form from suggesting the topic's schema for a field without a format. */
+  async #findHiddenSchema(field: SchemaField): Promise<EncoderFailure | undefined> {
+    const { connection } = this.#frame;
+    if (field.format !== '' || connection?.registry === undefined) return undefined;
+    const loading = this.#load(field).then(({ failure }) =>
+      failure?.cause === 'registry' || failure?.cause === 'rule' ? failure : undefined,
+    );
+    const early = await withRegistryTimeout(loading, registryGraceMs, '').catch(() => 'slow' as const);
+    if (early !== 'slow' && early?.cause !== 'registry') return early;
+    const showsSchema = await this.#deps.showsSchema(connection.service, field.topic, field.side);
+    return showsSchema ? await loading : undefined;
   }
 
   /** Clears the cache and checks again, because the registry or a schema file may have changed. */
@@ -115,11 +159,7 @@ export class DraftSchemas {
    * that the form can suggest it.
    */
   #load({ topic, side, format, schema }: SchemaField): Promise<LoadedEncoder> {
-    const requested = parseSchemaFormat(format, schema) ?? {
-      kind: undefined,
-      origin: parseSchemaOrigin(''),
-      message: undefined,
-    };
+    const requested = parseSchemaFormat(format, schema) ?? topicSchemaRequest;
     const request = { ...requested, topic, side };
     const registry = this.#frame.connection?.registry;
     return this.#encoderCache.get([request, registry?.url], this.#frame.now(), () =>
@@ -137,7 +177,9 @@ export class DraftSchemas {
       encoder && text !== null ? tryEncoding(text, encoder, this.#frame.now(), functions) : undefined;
     // The form already shows that no cluster is running.
     const isAlreadyShown = failure?.cause === 'noRegistry' && this.#frame.connection === undefined;
+    const blocksText = (await this.#findHiddenSchema(field)) !== undefined;
     return {
+      ...(blocksText && { blocksText }),
       resolved: encoder === undefined ? null : this.#describeSchema(encoder, failure === undefined),
       failure:
         failure === undefined || isAlreadyShown

@@ -21,6 +21,8 @@ export interface FileOptions extends MessageOverrides {
   /** If undefined, the encoding is detected. */
   readonly encoding?: TextEncoding | undefined;
   readonly usesCurrentTime?: boolean;
+  /** `SchemaTarget` describes the values. */
+  readonly mapsSchemaIds?: boolean | undefined;
 }
 
 interface OptionRow {
@@ -115,6 +117,12 @@ function listRows(context: FileOptionsContext): readonly OptionRow[] {
       current: options.usesCurrentTime ? l10n.t('current time') : undefined,
       detail: l10n.t("Switch between the file's timestamps and the current time."),
       edit: async () => ({ usesCurrentTime: !options.usesCurrentTime }),
+    },
+    {
+      label: l10n.t('Schema IDs'),
+      current: options.mapsSchemaIds === undefined ? undefined : describeMapping(options.mapsSchemaIds, l10n),
+      detail: l10n.t('For an export from a cluster with another registry.'),
+      edit: () => pickMapping(host, options.mapsSchemaIds),
     },
     {
       label: l10n.t('Headers in lines'),
@@ -223,6 +231,25 @@ export async function pickEncoding(
   const title =
     examples.size > 0 ? l10n.t('Select the encoding that shows the text correctly') : l10n.t('Text encoding');
   return await host.pick(items, { title });
+}
+
+async function pickMapping(
+  host: HostDialogs,
+  current: boolean | undefined,
+): Promise<FileOptions | undefined> {
+  const items = [undefined, true, false].map((mapsSchemaIds) => ({
+    label: describeMapping(mapsSchemaIds, host.l10n),
+    value: { mapsSchemaIds },
+    icon: mapsSchemaIds === current ? 'check' : 'blank',
+    isSelected: mapsSchemaIds === current,
+  }));
+  return await host.pick(items, { title: host.l10n.t('Schema IDs') });
+}
+
+function describeMapping(mapsSchemaIds: boolean | undefined, l10n: Localizer): string {
+  if (mapsSchemaIds === undefined) return l10n.t('Use the IDs of this registry');
+  if (mapsSchemaIds) return l10n.t('Use the IDs of this registry, even if fields are lost');
+  return l10n.t('Keep the exported IDs');
 }
 
 function describeInputFormat(format: InputFormat, l10n: Localizer): string {

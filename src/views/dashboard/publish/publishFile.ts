@@ -23,7 +23,7 @@ import { type FileApproval, fromStoredOptions, listRisks, toStoredOptions } from
 import { editFileOptions, pickEncoding, toOptionNames } from './fileOptions.ts';
 import { createEncoderContext } from './publishScope.ts';
 import { sendFile } from './sendFile.ts';
-import { ensurePeriod, getUnencodedLabel, loadEncodersOrPrompt, noEncoders } from './topicEncoding.ts';
+import { ensurePeriod, getUnencodedLabel, noEncoders, planFile } from './topicEncoding.ts';
 
 export interface FileDialogTarget extends FileTarget, Pick<DashboardProject, 'findPayloads'> {
   /** Opens a file at a zero-based line. Only an editor can. */
@@ -48,10 +48,9 @@ export async function publishOpenedFile(
   file: OpenedFile,
   last?: FileApproval,
 ): Promise<void> {
-  const { service, topic, registry } = target;
+  const { service, topic } = target;
   const approval = last?.clusterId === service.profile.id ? last : undefined;
-  const encoders = approval?.isUnencoded ? noEncoders : await loadEncodersOrPrompt(target, topic, registry);
-  if (encoders === undefined) return;
+  const encoders = approval?.isUnencoded ? noEncoders : (await planFile(target)).encoders;
   const limits = await fetchTopicLimits(service, topic);
   const options = fromStoredOptions(approval?.options ?? {});
   let settings = await previewAndPublish(target, file, { options, encoders, limits }, approval);
@@ -80,15 +79,18 @@ async function previewAndPublish(
   const { host, topic } = target;
   const { l10n } = host;
   const { options, encoders } = settings;
-  const { format, encoding, usesCurrentTime, ...overrides } = options;
+  const { format, encoding, usesCurrentTime, mapsSchemaIds, ...overrides } = options;
   const findRowTypes = createRowTypeFinder(
     topic,
     () => createEncoderContext(target, target.registry),
     () => target.findPayloads(topic),
   );
   // "Publish Without Encoding" sends the original bytes.
-  const foreignIds = encoders === noEncoders ? 'keep' : 'mapOrKeep';
-  const schemaTarget = { topic, registry: target.registry, foreignIds } as const;
+  const schemaTarget = {
+    topic,
+    registry: target.registry,
+    mapsSchemaIds: encoders !== noEncoders && mapsSchemaIds,
+  };
   const reading = { fileName: file.name, format, overrides, encoders, schemaTarget, findRowTypes, l10n };
   const content = new MessageFile(file, { ...reading, encoding });
   let choice: FileChoice | undefined;

@@ -68,6 +68,10 @@ const draft = z
     tombstone: z.boolean(),
     headers: z.array(header).check(z.maxLength(draftLimits.headers)),
     partition: z.nullable(integer(0, draftLimits.partition)),
+    /** The message of a compacted topic from which the draft was made. */
+    original: z.optional(
+      z.object({ topic: resourceName, key, keyFormat: format, partition: integer(0, draftLimits.partition) }),
+    ),
     /** The number of records that one click on Publish sends. Templates are expanded for each of them. */
     copies: integer(1, draftLimits.copies),
     /** The IDs that a suggestion filled in. Only these get new values, while they are unchanged. */

@@ -8,7 +8,6 @@ import { PublishSchedule } from '../../../client/produce/publishSchedule.ts';
 import { followTopic, type SendSettings } from '../../../client/produce/send/sendSettings.ts';
 import { fetchTopicLimits, type TopicLimits } from '../../../client/produce/stages/topicLimits.ts';
 import { planProducerText } from '../../../formats/kafkaFile/producerText.ts';
-import { withEncoders } from '../../../services/run/planEncoders.ts';
 import type {
   DashboardViewId,
   Draft,
@@ -259,16 +258,16 @@ export class PublishSession implements ViewSession {
    * they load.
    */
   async #withSchemas(prepared: PreparedSend): Promise<PreparedSend | undefined> {
-    const { id, plan, connection } = prepared;
-    if (plan.keyFormat.name !== 'schema' && plan.valueFormat.name !== 'schema') return prepared;
+    const { id, draft, plan, connection } = prepared;
+    const usesSchema = plan.keyFormat.name === 'schema' || plan.valueFormat.name === 'schema';
+    if (!usesSchema && connection.registry === undefined) return prepared;
     const controller = new AbortController();
     this.#abortControllers.set(id, controller);
     controller.signal.addEventListener('abort', () => this.#postProblems(id, []));
-    const loaded = await withEncoders(plan, (request) =>
-      this.#deps.formSchemas.load(request, connection.registry),
-    ).finally(() => this.#abortControllers.delete(id));
+    const loading = this.#schemas.loadForSend(draft, plan, connection.registry);
+    const loaded = await loading.finally(() => this.#abortControllers.delete(id));
     if (controller.signal.aborted) return undefined;
-    void this.#schemas.recheck();
+    if (usesSchema || 'failure' in loaded) void this.#schemas.recheck();
     if ('plan' in loaded) return { ...prepared, plan: loaded.plan };
     const message = this.#deps.formSchemas.l10n.t('No message was published. {0}', loaded.failure.message);
     this.#postProblems(id, [{ field: null, message }]);

@@ -23,7 +23,7 @@ import {
 } from './publishFile.ts';
 import { readTopicShape } from './readTopicShape.ts';
 import { sendFile } from './sendFile.ts';
-import { loadEncodersOrPrompt, noEncoders, offerUnencoded } from './topicEncoding.ts';
+import { noEncoders, offerUnencoded, planFile } from './topicEncoding.ts';
 
 export interface TextSource {
   /** The name in errors and in the publish history. */
@@ -123,8 +123,8 @@ async function encodeValues(
   key: KeySource,
   values: readonly TextValue[],
 ): Promise<readonly MessageToSend[] | undefined> {
-  const { host, topic, registry } = target;
-  const encoders = await loadEncodersOrPrompt(target, topic, registry);
+  const { host } = target;
+  const { encoders } = await planFile(target);
   let messageNumber = 0;
   const encode = (selected: PayloadEncoders): readonly MessageToSend[] =>
     values.flatMap(({ text }, index) => {
@@ -132,7 +132,7 @@ async function encodeValues(
       return encodeTexts(resolveKey(key, text) ?? '', [text], selected);
     });
   try {
-    return encoders && encode(encoders);
+    return encode(encoders);
   } catch (error) {
     if (!(error instanceof EncodingError)) throw error;
     const reason = error.localize(host.l10n);

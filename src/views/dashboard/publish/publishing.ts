@@ -21,6 +21,7 @@ import { LineError } from '../../../formats/messages/lineError.ts';
 import type { RecordToSend } from '../../../formats/messages/message.ts';
 import type { Draft, PublishResult } from '../dashboardProtocol.ts';
 import { describeSendError } from './describeSendError.ts';
+import { findOriginalPartition } from './findOriginalPartition.ts';
 import { maxKeyLength } from './sendRecorder.ts';
 
 const maxRetainedDraftLength = 16 * 1024;
@@ -145,7 +146,10 @@ export function* renderCopies(
     onKey?.(copy.key ?? '');
     const rendered = encodeRecord(plan, copy);
     if ('problem' in rendered) throw new LineError(index + 1, '{0}', problemText(rendered.problem));
-    yield isRoundRobin ? { ...rendered.value, partition: index % partitions } : rendered.value;
+    let partition = isRoundRobin ? index % partitions : rendered.value.partition;
+    // New IDs can replace the key of a copy.
+    if (copy.key === text.value.key) partition ??= findOriginalPartition(draft);
+    yield partition === undefined ? rendered.value : { ...rendered.value, partition };
   }
 }
 

@@ -2,23 +2,18 @@
 import { basename } from 'node:path';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { PayloadEncoder, PayloadEncoders } from '../../../client/produce/encoding/payloadEncoders.ts';
-import { loadTopicEncoders } from '../../../client/produce/encoding/topicEncoders.ts';
-import type { RegistryService } from '../../../client/schemas/registryService.ts';
+import { type PublishPlan, planPublishing } from '../../../client/produce/planPublishing.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
-import { createEncoderContext, type PublishScope } from './publishScope.ts';
+import type { FileTarget } from './checkFile.ts';
+import { createEncoderContext } from './publishScope.ts';
 
 export const noEncoders: PayloadEncoders = new Map();
 
-/** If a schema cannot be loaded, offers to publish without it. Returns undefined if the user declines. */
-export async function loadEncodersOrPrompt(
-  scope: PublishScope,
-  topic: string,
-  registry: RegistryService | undefined,
-): Promise<PayloadEncoders | undefined> {
-  const context = await createEncoderContext(scope, registry);
-  const loaded = await loadTopicEncoders(topic, context);
-  if ('encoders' in loaded) return loaded.encoders;
-  return (await offerUnencoded(scope.host, loaded.failure.message)) ? noEncoders : undefined;
+/** The warnings of the plan are omitted, because the preview names the encoders. */
+export async function planFile(target: FileTarget): Promise<PublishPlan> {
+  const { service, topic, registry } = target;
+  const context = await createEncoderContext(target, registry);
+  return await planPublishing({ ...context, service, topic, onWarning: () => {} }, { compression: 'auto' });
 }
 
 /** Shows an encoding error. Returns true if the user selects to publish the text unchanged. */
@@ -34,7 +29,8 @@ export function getUnencodedLabel(l10n: Localizer): string {
 
 /** Returns one sentence for each encoder. */
 export function describeEncoders(encoders: PayloadEncoders, l10n: Localizer): readonly string[] {
-  return [...encoders].map(([side, encoder]) =>
+  const usable = [...encoders].filter(([, { problem }]) => problem === undefined);
+  return usable.map(([side, encoder]) =>
     side === 'key'
       ? l10n.t('Keys are encoded with {0}.', getEncoderName(encoder, l10n))
       : l10n.t('Values are encoded with {0}.', getEncoderName(encoder, l10n)),

@@ -34,7 +34,7 @@ export const listedRegistry: RegistryService = {
   loadSource: async ({ kind, text }) => ({ kind, text, references: [] }),
   subjects: () => assert.fail('subjects'),
   latestVersions: () => assert.fail('latestVersions'),
-  findSchema: () => assert.fail('named'),
+  findSchema: async (name) => listed.find(({ id }) => name.type === 'id' && id === name.id),
   checkCompatibility: () => assert.fail('incompatibilities'),
   register: () => assert.fail('register'),
 };

@@ -27,6 +27,7 @@ export function readToolMessage(bytes: Buffer, options: ToolReadOptions): Messag
   if (item === undefined) return readJsonLine(bytes);
   const members = new Map<string, string>();
   const unknownFields: string[] = [];
+  const decodedSides = new Set<string | undefined>();
   for (const entry of item.entries) {
     if (tool === 'confluent' && viewerFields.includes(entry.name)) {
       for (const [, side] of item.textOf(entry).matchAll(decodedByViewer)) noteDecoded(side, options);
@@ -38,10 +39,17 @@ export function readToolMessage(bytes: Buffer, options: ToolReadOptions): Messag
       continue;
     }
     const source = item.textOf(entry);
-    if (field.schemaOf !== undefined && source !== 'null') noteDecoded(field.schemaOf, options);
-    const json = field.convert?.(source, createReporter(field.target, options)) ?? source;
+    if (field.schemaOf !== undefined && source !== 'null') decodedSides.add(field.schemaOf);
+    const json =
+      field.convert?.(
+        source,
+        createReporter(() => decodedSides.add(field.target), options),
+      ) ?? source;
     if (field.target !== undefined) members.set(field.target, json);
   }
+  for (const side of decodedSides) noteDecoded(side, options);
+  // A line with an offset keeps its bytes, but decoded data needs the topic's schema.
+  if (decodedSides.size > 0) members.delete('offset');
   // Only the full signature shows that a missing value is a tombstone.
   if (!members.has('value') && !hasSignature(item, tool)) {
     const template = 'This is not a message in the format of {0}. Fix it, or select another format.';
@@ -57,10 +65,10 @@ export function readToolMessage(bytes: Buffer, options: ToolReadOptions): Messag
   return 'parseError' in parsed ? parsed : { ...parsed, unknownFields };
 }
 
-function createReporter(target: string | undefined, options: ToolReadOptions): FieldReporter {
+function createReporter(markDecoded: () => void, options: ToolReadOptions): FieldReporter {
   return {
     note: options.onNote,
-    markDecoded: () => noteDecoded(target, options),
+    markDecoded,
     reject: (template) => {
       throw new LineError(options.line, template, toolNames[options.tool]);
     },

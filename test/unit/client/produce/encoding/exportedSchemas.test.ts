@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import type { SchemaTarget } from '../../../../../src/client/produce/encoding/exportedSchemas.ts';
-import { loadPublishEncoders } from '../../../../../src/client/produce/encoding/publishEncoders.ts';
 import { RegistryError, type RegistryService } from '../../../../../src/client/schemas/registryService.ts';
 import type { SchemaInfo } from '../../../../../src/formats/messages/decoded.ts';
 import type { MessageOverrides } from '../../../../../src/formats/messages/input/messageOverrides.ts';
 import { writeJsonLine } from '../../../../../src/formats/messages/jsonLines/jsonLine.ts';
 import { listedRegistry } from '../../schemas/listedRegistry.ts';
 import { readInput } from '../input/readInput.ts';
+import { planEncoders } from './planTopic.ts';
 
 const record = (name: string, field = 'cents', ...more: readonly object[]): string =>
   JSON.stringify({ type: 'record', name, fields: [{ name: field, type: 'int' }, ...more] });
@@ -15,7 +15,7 @@ const proto = 'syntax="proto3"; message Created { int32 id=1; } message Cancelle
 /** Each subject has one version. The IDs start at 1. */
 function createRegistry(subjects: Readonly<Record<string, string>>): RegistryService {
   const schemas = Object.entries(subjects).map(([subject, text], index) => {
-    const kind = text === proto ? 'PROTOBUF' : 'AVRO';
+    const kind = text.startsWith('syntax') ? 'PROTOBUF' : 'AVRO';
     return { subject, text, kind, id: index + 1, version: 1, references: [] } as const;
   });
   return {
@@ -41,14 +41,9 @@ const cancelled = exportLine('00000000090008077801', '{"id":7}', {
 });
 
 /** Reads the line twice, so that a repeated warning fails the test. */
-async function publish(
-  line: string,
-  registry: RegistryService,
-  foreignIds: SchemaTarget['foreignIds'],
-  options = {},
-) {
-  const encoders = await loadPublishEncoders({ ...options, 'no-schema-id': false }, 't', registry);
-  const schemaTarget = { topic: 't', registry, foreignIds, mapAdvice: 'Map it.' };
+async function publish(line: string, registry: RegistryService, mapsSchemaIds?: boolean, options = {}) {
+  const encoders = await planEncoders({ ...options, 'no-schema-id': false }, 't', registry);
+  const schemaTarget = { topic: 't', registry, mapsSchemaIds };
   const { messages, warnings, error } = await readInput(`${line}\n${line}\n`, { encoders, schemaTarget });
   assert.ok(warnings.length <= 1, warnings.join());
   return [Buffer.from(messages[1]?.value ?? []).toString('hex'), ...warnings, error].join(' ').trim();
@@ -56,7 +51,7 @@ async function publish(
 
 describe('the type of an exported message', () => {
   const encode = (line: string, subjects: Record<string, string>, options = {}): Promise<string> =>
-    publish(line, createRegistry(subjects), 'keep', { 'value-schema': 't-value', ...options });
+    publish(line, createRegistry(subjects), false, { 'value-schema': 't-value', ...options });
 
   it('selects the Protobuf message', async () => {
     assert.equal(await encode(cancelled, { 't-value': proto }), '000000000102020807');
@@ -94,6 +89,14 @@ describe('the type of an exported message', () => {
     );
   });
 
+  it("is not changed by the topic's schema after an edit", async () => {
+    const edited = payment.replace('"cents":7', '"cents":8');
+    assert.equal(
+      await publish(edited, createRegistry({ 't-value': record('Refund') })),
+      '1 "value" was exported as Payment, but the topic has no schema of that type.',
+    );
+  });
+
   it('warns if the target lacks the type, or if an option selects another one', async () => {
     assert.match(
       await encode(payment, { 't-value': record('Refund') }),
@@ -111,7 +114,7 @@ describe('the schema ID of an exported message', () => {
 
   it('is unchanged in its own registry', async () => {
     const registry = createRegistry({ payments: record('Payment'), 't-value': record('Payment') });
-    for (const mode of ['keep', 'map', 'mapOrKeep'] as const)
+    for (const mode of [false, true, undefined])
       assert.equal(await publish(payment, registry, mode), '00000000010e');
   });
 
@@ -125,7 +128,7 @@ describe('the schema ID of an exported message', () => {
       }),
     };
     const publishFrom = (subject: string): Promise<string> =>
-      publish(exportLine('00000000017b7d', '{}', { kind: 'JSON', id: 1, subject }), registry, 'mapOrKeep');
+      publish(exportLine('00000000017b7d', '{}', { kind: 'JSON', id: 1, subject }), registry);
     assert.equal(await publishFrom('second'), '00000000017b7d');
     assert.match(await publishFrom('foreign'), /different schema/);
   });
@@ -134,7 +137,7 @@ describe('the schema ID of an exported message', () => {
     const registry = createRegistry({ 't-value': record('Payment').replace('"int"', '"long"') });
     const hex = '0000000001feffffffffffffffff01';
     assert.equal(
-      await publish(exportLine(hex, '{ "cents": 9223372036854775807 }', undefined), registry, 'keep'),
+      await publish(exportLine(hex, '{ "cents": 9223372036854775807 }', undefined), registry),
       hex,
     );
   });
@@ -142,49 +145,67 @@ describe('the schema ID of an exported message', () => {
   it('is not reported for a long integer that MCP has quoted', async () => {
     const registry = createRegistry({ 't-value': record('Payment').replace('"int"', '"long"') });
     const hex = '0000000001feffffffffffffffff01';
-    assert.equal(
-      await publish(exportLine(hex, '{"cents":"9223372036854775807"}', undefined), registry, 'keep'),
-      hex,
-    );
+    assert.equal(await publish(exportLine(hex, '{"cents":"9223372036854775807"}', undefined), registry), hex);
   });
 
-  it('is reported if it is missing, or belongs to another type or version', async () => {
-    assert.match(await publish(payment, foreign, 'keep'), /^00000000010e Line 1: .*: Stock\. Map it\.$/);
-    assert.match(await publish(payment, createRegistry({}), 'keep'), /does not exist/);
+  it('is mapped by default, and kept on request', async () => {
+    assert.match(await publish(payment, foreign), /^00000000020e Line 1: .* are replaced/);
+    assert.equal(await publish(payment, foreign, false), '00000000010e');
+  });
+
+  it('is rejected if no schema matches', async () => {
     assert.match(
-      await publish(payment, createRegistry({ old: record('Payment', 'euros') }), 'keep'),
-      /different schema/,
+      await publish(payment, createRegistry({ stock: record('Stock') })),
+      /^1 .*: Stock\. Register/,
     );
+    assert.match(await publish(payment, createRegistry({})), /^1 .*does not exist/);
+    const older = createRegistry({ 't-value': record('Payment', 'euros') });
+    assert.match(await publish(payment, older), /^1 .*different schema/);
+  });
+
+  it('drops unknown Protobuf fields only on request', async () => {
+    const registry = createRegistry({ 't-value': proto.replaceAll('id=1', 'id=2') });
+    assert.match(await publish(cancelled, registry), /^1 .*can lose Protobuf fields/);
+    assert.equal(await publish(cancelled, registry, true), '000000000102021007');
+  });
+
+  it('is not mapped to a schema that encrypts', async () => {
+    const ruleSet = { domainRules: [{ name: 'mask', type: 'ENCRYPT', kind: 'TRANSFORM', mode: 'WRITE' }] };
+    const version: RegistryService['version'] = async (...args) => {
+      const found = await foreign.version(...args);
+      return found && { ...found, ruleSet };
+    };
+    assert.match(await publish(payment, { ...foreign, version }), /^1 .*the rule "mask"/);
   });
 
   it('is mapped, also without a type name as in CSV', async () => {
-    assert.equal(await publish(payment, foreign, 'map'), '00000000020e');
+    assert.equal(await publish(payment, foreign, true), '00000000020e');
     assert.equal(
-      await publish(exportLine('00000000010e', '{"cents":7}', undefined), foreign, 'map'),
+      await publish(exportLine('00000000010e', '{"cents":7}', undefined), foreign, true),
       '00000000020e',
     );
   });
 
   it('is mapped with the message index, and keeps unknown Protobuf fields', async () => {
     assert.equal(
-      await publish(cancelled, createRegistry({ 't-value': proto }), 'map'),
+      await publish(cancelled, createRegistry({ 't-value': proto }), true),
       '0000000001020208077801',
     );
   });
 
   it('is mapped to a newer version by encoding the JSON', async () => {
     const newer = record('Payment', 'cents', { name: 'fee', type: 'int', default: 1 });
-    assert.equal(await publish(payment, createRegistry({ 't-value': newer }), 'map'), '00000000010e02');
+    assert.equal(await publish(payment, createRegistry({ 't-value': newer }), true), '00000000010e02');
   });
 
-  it('prevents publishing only if mapping was requested', async () => {
+  it('prevents publishing if it cannot be checked, unless it is kept', async () => {
     const denied = {
       ...foreign,
       findSchema: () => Promise.reject(new RegistryError('unauthorized', 'Denied.')),
     };
     for (const registry of [denied, createRegistry({ 't-value': record('Refund') })]) {
-      assert.match(await publish(payment, registry, 'map'), /^1 .*(Denied|Register)/);
-      assert.match(await publish(payment, registry, 'mapOrKeep'), /^00000000010e .*(Denied|Register)/);
+      assert.match(await publish(payment, registry), /^1 .*(Denied|Register)/);
+      assert.equal(await publish(payment, registry, false), '00000000010e');
     }
   });
 });
@@ -202,7 +223,7 @@ describe('the key of an exported message', () => {
 
   async function mapKey(line: string, firstSchema: string, overrides?: MessageOverrides): Promise<string> {
     const registry = createRegistry({ other: firstSchema, 't-key': record('Payment') });
-    const schemaTarget: SchemaTarget = { topic: 't', registry, foreignIds: 'map', mapAdvice: '' };
+    const schemaTarget: SchemaTarget = { topic: 't', registry, mapsSchemaIds: true };
     const { messages, warnings, error } = await readInput(line, { schemaTarget, overrides });
     assert.deepEqual([warnings, error], [[], '']);
     return Buffer.from(messages[0]?.key ?? []).toString('hex');

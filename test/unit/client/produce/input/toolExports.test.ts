@@ -108,7 +108,7 @@ describe('exports of other tools', () => {
         for (const result of await Promise.all([read(text), read(text, { format: tool }), ...saved])) {
           assert.deepEqual([result.format, result.error], [tool, '']);
           assert.deepEqual(
-            result.messages.map(({ line: _line, ...message }) => message),
+            result.messages.map(({ line: _line, offset: _offset, ...message }) => message),
             expected,
           );
         }

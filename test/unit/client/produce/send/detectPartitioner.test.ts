@@ -64,31 +64,37 @@ describe("the detection of a topic's partitioner", () => {
     }
   });
 
-  it('follows the detected hash with auto, and only warns about it by default', async () => {
+  it('follows the detected hash, unless an option names one', async () => {
     const service = createService(Promise.resolve());
     const events: unknown[] = [];
-    for (const partitioner of ['auto', undefined] as const) {
+    for (const partitioner of ['auto', undefined, 'murmur2'] as const) {
       const settings = createSendSettings(service as never, { partitioner }, () => events.push('warning'));
       events.push(await settings.choosePartitioner?.('users', 6));
     }
-    assert.deepEqual(events, ['crc32', 'warning', 'murmur2']);
+    assert.deepEqual(events, ['crc32', 'crc32', 'murmur2']);
   });
 
   it('uses the keys that have arrived if the read does not finish', async () => {
     const detection = detectPartitioner(createService(new Promise(() => {})) as never, 'users', 6);
     await clock.advance(3_000);
-    assert.equal(await detection, 'crc32');
+    assert.equal((await detection).partitioner, 'crc32');
   });
 
-  it('uses murmur2 for an unreadable topic, and reports that once for auto', async () => {
+  it('uses murmur2 for an unreadable topic, and reports that once', async () => {
     const deny = () => Promise.reject(new Error('No permission.'));
     const service = { offsets: deny, read: deny, listOwnRanges: deny };
     const warned: unknown[] = [];
-    for (const partitioner of [undefined, 'auto'] as const) {
+    for (const partitioner of [undefined, 'murmur2'] as const) {
       const settings = createSendSettings(service, { partitioner }, () => warned.push(partitioner));
       await settings.choosePartitioner?.('users', 6);
       assert.equal(await settings.choosePartitioner?.('users', 6), 'murmur2');
     }
-    assert.deepEqual(warned, ['auto']);
+    assert.deepEqual(warned, [undefined]);
+  });
+
+  it('uses murmur2 for an empty topic without a warning', async () => {
+    const service = { ...createService(Promise.resolve()), offsets: async () => [] };
+    const settings = createSendSettings(service as never, {}, assert.fail);
+    assert.equal(await settings.choosePartitioner?.('users', 6), 'murmur2');
   });
 });

@@ -10,6 +10,7 @@ export function formSchemas(registry = listedRegistry): FormSchemas {
     l10n,
     load: (request) =>
       loadEncoder(request, { registry, choices: noChoices, folder: import.meta.dirname, l10n }),
+    showsSchema: async () => false,
     pick: async () => undefined,
     open: async () => undefined,
     register: async () => undefined,

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { UsageError } from '../../../../../src/base/errors.ts';
-import { loadPublishEncoders } from '../../../../../src/client/produce/encoding/publishEncoders.ts';
 import { RegistryError, type RegistryService } from '../../../../../src/client/schemas/registryService.ts';
 import { useTemporaryProjects } from '../../../services/project/compose/temporaryProject.ts';
 import { listedRegistry, orderSchema } from '../../schemas/listedRegistry.ts';
 import { readInput } from '../input/readInput.ts';
+import { planEncoders } from './planTopic.ts';
 
 const valueOptions = { 'no-schema-id': false, 'value-schema': 'orders-value' };
 const keyAndValueOptions = { ...valueOptions, 'key-schema': 'orders-key' };
 
-async function read(options: Parameters<typeof loadPublishEncoders>[0], ...lines: readonly string[]) {
-  const encoders = await loadPublishEncoders(options, 'orders', listedRegistry);
+async function read(options: Parameters<typeof planEncoders>[0], ...lines: readonly string[]) {
+  const encoders = await planEncoders(options, 'orders', listedRegistry);
   return await readInput(`${lines.join('\n')}\n`, { encoders });
 }
 
@@ -66,7 +66,7 @@ describe('eddy publish with a schema', () => {
 
   it('rejects a line whose value eddy read could not decode', async () => {
     const loadSource = async () => ({ kind: 'JSON', text: '{}', references: [] }) as const;
-    const encoders = await loadPublishEncoders(valueOptions, 'orders', { ...listedRegistry, loadSource });
+    const encoders = await planEncoders(valueOptions, 'orders', { ...listedRegistry, loadSource });
     const lines = [
       '{"value":{"base64":"AA=="},"exactValue":"old"}',
       '{"value":"[1]","exactValue":"old"}',
@@ -89,10 +89,7 @@ describe('eddy publish with a schema', () => {
   });
 
   it('rejects schema options that cannot be applied', async () => {
-    await assert.rejects(
-      loadPublishEncoders(valueOptions, 'orders', undefined),
-      /requires --schema-registry/,
-    );
+    await assert.rejects(planEncoders(valueOptions, 'orders', undefined), /requires --schema-registry/);
     await assert.rejects(read({ ...valueOptions, 'no-schema-id': true }), /requires a schema file/);
     assert.match((await read(keyAndValueOptions, '{"id":1}')).error, /requires lines with a key/);
   });
@@ -167,41 +164,36 @@ describe('eddy publish in a project', () => {
       '{"topics":[{"topic":"counts","key":{"format":"short"}},{"topic":"packed","value":"msgpack"}]}',
   };
 
+  const warnings: string[] = [];
+  const onWarning = (text: string) => warnings.push(text);
+
   /** Returns the bytes of one value. */
   async function encode(
     topic: string,
-    options: Partial<Parameters<typeof loadPublishEncoders>[0]>,
+    options: Partial<Parameters<typeof planEncoders>[0]>,
     registry?: RegistryService,
   ) {
-    const encoders = await loadPublishEncoders(
-      { 'no-schema-id': false, ...options },
-      topic,
-      registry,
-      createProject(files),
-    );
+    const encoders = await planEncoders({ 'no-schema-id': false, ...options }, topic, registry, {
+      root: createProject(files),
+      onWarning,
+    });
     return hex((await readInput('{"id":1}', { encoders })).messages[0]?.value);
   }
 
   it("uses the topic's format by default", async () => {
-    const encoders = await loadPublishEncoders(
-      { 'no-schema-id': false },
-      'counts',
-      undefined,
-      createProject(files),
-    );
+    const encoders = await planEncoders({ 'no-schema-id': false }, 'counts', undefined, {
+      root: createProject(files),
+      onWarning,
+    });
     assert.deepEqual([...encoders], [['key', { format: { name: 'short' }, isExplicit: false }]]);
   });
 
-  it('encodes a whole input only if an option selects the format', async () => {
-    assert.equal(await encode('packed', {}), '81a2696401');
-    assert.equal(await encode('packed', { format: 'whole' }), hex(Buffer.from('{"id":1}')));
-    assert.equal(await encode('packed', { format: 'whole', 'value-format': 'msgpack' }), '81a2696401');
-  });
-
-  it("encodes the key of a whole input in the topic's format", async () => {
-    const options = { 'no-schema-id': false, format: 'whole' } as const;
-    const encoders = await loadPublishEncoders(options, 'counts', undefined, createProject(files));
-    assert.deepEqual(encoders.get('key')?.format, { name: 'short' });
+  it("encodes a whole input in the topic's format only if it is JSON", async () => {
+    const encoders = await planEncoders({}, 'packed', undefined, { root: createProject(files) });
+    const readWhole = async (text: string) =>
+      hex((await readInput(text, { encoders, format: 'whole' })).messages[0]?.value);
+    assert.equal(await readWhole('{"id":1}'), '81a2696401');
+    assert.equal(await readWhole('<a>'), '3c613e');
   });
 
   it('writes the ID of a schema file, unless there is no registry or --no-schema-id is set', async () => {
@@ -213,24 +205,16 @@ describe('eddy publish in a project', () => {
   });
 
   it('omits the ID for an implicit registry only if the subject is missing, and reports the choice', async () => {
-    const notes: string[] = [];
     const encodeWith = (topic: string, schema: string) =>
-      encode(
-        topic,
-        { 'value-schema': schema, onImplicitRegistry: (note) => notes.push(note) },
-        listedRegistry,
-      );
+      encode(topic, { 'value-schema': schema, isRegistryImplicit: true }, listedRegistry);
     assert.equal(await encodeWith('orders', 'orders-value'), '000000000702');
     assert.equal(await encodeWith('orders', 'order.avsc'), '000000000702');
     assert.equal(await encodeWith('other', 'order.avsc'), '02');
-    await assert.rejects(encodeWith('orders', 'changed.avsc'), /not registered.* add --no-schema-id$/);
+    await assert.rejects(encodeWith('orders', 'changed.avsc'), /not registered/);
     await assert.rejects(encodeWith('other', 'missing.avsc'), {
       message: /^(?!.*--no-schema-id).*missing\.avsc/,
     });
-    assert.match(
-      notes.join('\n'),
-      /^each value starts with the schema ID 7 .*\n.* no subject other-value.*$/,
-    );
+    assert.match(warnings.join('\n'), /^The registry has no subject other-value.*$/);
   });
 
   it('selects a Protobuf message, and rejects options that lack their schema', async () => {
@@ -239,7 +223,10 @@ describe('eddy publish in a project', () => {
       await encode('orders', { ...options, 'value-schema': 'shop' }, listedRegistry),
       '000000000902021001',
     );
-    await assert.rejects(encode('orders', options), /--value-message requires --value-schema/);
+    await assert.rejects(
+      encode('orders', { ...options, 'value-format': 'long' }),
+      /--value-message requires --value-schema/,
+    );
     await assert.rejects(
       encode('orders', { 'value-format': 'avro', 'no-schema-id': true }),
       /requires a schema file/,

@@ -1,0 +1,167 @@
+/**
+ * Chooses the encoders of a topic for which the user has selected none. The order of evidence is: the topic's
+ * entry in `.eddy/schemas.json`, its subject, and its recent messages.
+ */
+import { decodeLosslessText } from '../../../formats/messages/bytes.ts';
+import type { SchemaInfo } from '../../../formats/messages/decoded.ts';
+import type { StoredRecord } from '../../../formats/messages/message.ts';
+import type { RequestedSchema } from '../../../formats/schema/origin.ts';
+import { type RecordSide, readFrame } from '../../../formats/schema/wire.ts';
+import { trySampleTopic } from '../../formats/loadTopicShape.ts';
+import { type EncoderContext, type EncoderFailure, loadEncoder } from '../../schemas/encoder.ts';
+import { SchemaDecoder } from '../../schemas/schemaDecoder.ts';
+import { findTopicChoice } from '../../schemas/topicChoices.ts';
+import type { KeySampleSource } from '../send/detectPartitioner.ts';
+import type { PayloadEncoder } from './payloadEncoders.ts';
+import { findTopicFormat, hasSchemaEntry, topicSchemaRequest } from './topicEncoders.ts';
+
+export interface PublishTopic extends EncoderContext {
+  readonly service: KeySampleSource;
+  readonly topic: string;
+  /** Receives texts in the terms of the command line. */
+  onWarning(text: string): void;
+}
+
+/** Fewer messages without a schema can be tests of a consumer's error handling. */
+const minPlainMessages = 5;
+const longBytes = 8;
+
+export class DefaultEncoders {
+  readonly #target: PublishTopic;
+  readonly #omitsId: boolean;
+  #sample: Promise<readonly StoredRecord[]> | undefined;
+
+  /** @param omitsId if true, only a schema file is used, and no schema ID is written */
+  constructor(target: PublishTopic, omitsId = false) {
+    this.#target = omitsId ? { ...target, registry: undefined } : target;
+    this.#omitsId = omitsId;
+  }
+
+  /**
+   * Returns undefined if the side is sent unchanged. If no schema can be chosen, the encoder has a `problem`,
+   * so that tombstones and exported bytes can still be sent.
+   */
+  async choose(side: RecordSide): Promise<PayloadEncoder | undefined> {
+    const { choices, topic } = this.#target;
+    const format = findTopicFormat(choices, topic, side);
+    if (format !== undefined && format.name !== 'schema') return { format, isExplicit: false };
+    if (hasSchemaEntry(choices, topic, side)) return await this.#load(side, format ?? topicSchemaRequest);
+    if (this.#omitsId || findTopicChoice(choices, topic, side)?.frame === 'none') return undefined;
+    const [loaded, records] = await Promise.all([
+      loadEncoder({ ...topicSchemaRequest, topic, side }, this.#target),
+      this.#readSample(side),
+    ]);
+    const framed = records.filter((record) => this.#hasFrame(record, side));
+    if (loaded.failure !== undefined) return await this.#chooseWithoutSubject(side, loaded.failure, framed);
+    const schema = loaded.encoder;
+    if (framed.length === 0 && (await this.#isPlainTopic(side, records))) {
+      const subject = `${topic}-${side}`;
+      this.#target.onWarning(
+        `The ${side}s are sent as text, like the recent ones in ${topic}. To use the subject ${subject}, add --${side}-schema ${subject}.`,
+      );
+      return undefined;
+    }
+    const encoder: PayloadEncoder = {
+      format: { ...topicSchemaRequest, name: 'schema', kind: schema.kind },
+      schema,
+      isExplicit: false,
+    };
+    const hasOneType = schema.messages.length < 2 || findTopicChoice(choices, topic, side)?.message;
+    return hasOneType ? encoder : ((await this.#followMessages(side, framed)) ?? encoder);
+  }
+
+  /** Returns true if the entry or the recent messages show a schema. It sends no request to the registry. */
+  async showsSchema(side: RecordSide): Promise<boolean> {
+    const { choices, topic } = this.#target;
+    if (hasSchemaEntry(choices, topic, side)) return true;
+    return (await this.#readSample(side)).some((record) => this.#hasFrame(record, side));
+  }
+
+  async #chooseWithoutSubject(
+    side: RecordSide,
+    failure: EncoderFailure,
+    framed: readonly StoredRecord[],
+  ): Promise<PayloadEncoder | undefined> {
+    const { topic, l10n, onWarning } = this.#target;
+    const records = await this.#readSample(side);
+    if (failure.cause === 'registry') {
+      if (framed.length > 0) return rejectWith(failure.message);
+      if (records.length === 0 && side === 'value')
+        onWarning(`Eddy could not check whether ${topic} has a schema. ${failure.message}`);
+      return undefined;
+    }
+    const isMissing = failure.cause === 'noRegistry' || failure.toRegister !== undefined;
+    if (!isMissing) return rejectWith(failure.message);
+    // A dead-letter topic can have a few messages of any kind.
+    if (framed.length <= records.length / 2) return undefined;
+    const followed = await this.#followMessages(side, framed);
+    // A long can resemble a schema ID.
+    if (followed !== undefined || framed.every((record) => record[side]?.length === longBytes))
+      return followed;
+    if (failure.cause === 'noRegistry')
+      return rejectWith(l10n.t('The recent messages have schema IDs, but no schema registry is selected.'));
+    return rejectWith(l10n.t('The recent messages have schema IDs that Eddy cannot find in the registry.'));
+  }
+
+  /** Selects the subject and the Protobuf message of the recent messages. Returns undefined if unknown. */
+  async #followMessages(
+    side: RecordSide,
+    framed: readonly StoredRecord[],
+  ): Promise<PayloadEncoder | undefined> {
+    const { registry, l10n } = this.#target;
+    const decoder = new SchemaDecoder({ registry, choices: {}, l10n });
+    const types = new Map<string, SchemaInfo>();
+    for (const record of framed) {
+      const decoded = await decoder.decode(record, side);
+      if (decoded?.json !== undefined && decoded.schema?.subject !== undefined)
+        types.set(decoded.schema.name ?? decoded.schema.subject, decoded.schema);
+    }
+    const [type] = types.values();
+    if (type === undefined) return undefined;
+    const encoder = await this.#load(side, {
+      kind: type.kind,
+      origin: { type: 'subject', subject: type.subject, version: 'latest' },
+      message: type.kind === 'PROTOBUF' ? type.name : undefined,
+    });
+    if (types.size === 1) return encoder;
+    const names = [...types.keys()].sort().join(', ');
+    return { ...encoder, problem: l10n.t('The recent messages have several types: {0}.', names) };
+  }
+
+  async #load(side: RecordSide, requested: RequestedSchema): Promise<PayloadEncoder> {
+    const loaded = await loadEncoder({ ...requested, topic: this.#target.topic, side }, this.#target);
+    if (loaded.failure !== undefined) return rejectWith(loaded.failure.message);
+    const schema = loaded.encoder;
+    return { format: { ...requested, name: 'schema', kind: schema.kind }, schema, isExplicit: false };
+  }
+
+  /** A team can register a schema only as documentation. Its consumers then cannot read a schema ID. */
+  async #isPlainTopic(side: RecordSide, records: readonly StoredRecord[]): Promise<boolean> {
+    if (records.length < minPlainMessages) return false;
+    const own = await this.#target.service.listOwnRanges(this.#target.topic);
+    const isOwn = ({ partition, offset }: StoredRecord): boolean =>
+      own.some((range) => range.partition === partition && range.start <= offset && offset < range.end);
+    const others = records.filter((record) => !isOwn(record)).flatMap((record) => record[side] ?? []);
+    return (
+      others.length >= minPlainMessages && others.every((bytes) => decodeLosslessText(bytes) !== undefined)
+    );
+  }
+
+  /** Returns the recent messages in which the side is not null. */
+  async #readSample(side: RecordSide): Promise<readonly StoredRecord[]> {
+    this.#sample ??= trySampleTopic(this.#target.service, this.#target.topic);
+    return (await this.#sample).filter((record) => record[side] !== null);
+  }
+
+  #hasFrame(record: StoredRecord, side: RecordSide): boolean {
+    const bytes = record[side];
+    return (
+      bytes !== null && readFrame(side, bytes, record.headers, this.#target.registry?.idBytes) !== undefined
+    );
+  }
+}
+
+/** The encoder writes nothing, so its kind is arbitrary. */
+function rejectWith(problem: string): PayloadEncoder {
+  return { format: { ...topicSchemaRequest, name: 'schema', kind: 'AVRO' }, isExplicit: false, problem };
+}

@@ -1,0 +1,42 @@
+/**
+ * Decides how an input becomes the messages of a topic: its encoders, its schema IDs and its partitioner.
+ * Every front end calls `planPublishing`, and only translates its own options.
+ */
+import { UsageError } from '../../base/errors.ts';
+import type { RecordSide } from '../../formats/schema/wire.ts';
+import { DefaultEncoders, type PublishTopic } from './encoding/defaultEncoders.ts';
+import type { SchemaTarget } from './encoding/exportedSchemas.ts';
+import type { PayloadEncoder, PayloadEncoders } from './encoding/payloadEncoders.ts';
+import { type EncoderOptions, loadSelectedEncoder } from './encoding/selectedEncoder.ts';
+import { createSendSettings, type SendChoices, type SendSettings } from './send/sendSettings.ts';
+
+/** The explicit options. The topic decides each one that is undefined. */
+export interface PublishChoices extends SendChoices, EncoderOptions, Pick<SchemaTarget, 'mapsSchemaIds'> {}
+
+export interface PublishPlan {
+  readonly encoders: PayloadEncoders;
+  readonly schemaTarget: SchemaTarget;
+  readonly sendSettings: SendSettings;
+}
+
+/**
+ * @throws {UsageError} if the options are invalid, or select a schema that cannot be used
+ * @throws {RegistryError} if the options select a schema, and the registry fails
+ */
+export async function planPublishing(target: PublishTopic, choices: PublishChoices): Promise<PublishPlan> {
+  const { service, topic, registry, onWarning } = target;
+  const { mapsSchemaIds } = choices;
+  if (mapsSchemaIds && registry === undefined)
+    throw new UsageError('--map-schema-ids requires a schema registry');
+  const defaults = new DefaultEncoders(target, choices['no-schema-id']);
+  const chooseEncoder = async (side: RecordSide): Promise<readonly [RecordSide, PayloadEncoder][]> => {
+    const encoder = (await loadSelectedEncoder(choices, side, target)) ?? (await defaults.choose(side));
+    return encoder === undefined ? [] : [[side, encoder]];
+  };
+  const entries = await Promise.all([chooseEncoder('key'), chooseEncoder('value')]);
+  return {
+    encoders: new Map(entries.flat()),
+    schemaTarget: { topic, registry, mapsSchemaIds },
+    sendSettings: createSendSettings(service, choices, onWarning),
+  };
+}

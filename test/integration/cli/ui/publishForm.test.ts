@@ -1,0 +1,67 @@
+/** Tests where and how the Publish form sends a message, with a real cluster and registry. */
+// @slow
+import assert from 'node:assert/strict';
+import { sampleTopic } from '../../../../src/client/formats/loadTopicShape.ts';
+import { partitionForKey } from '../../../../src/client/produce/send/partitioner.ts';
+import { eventually } from '../../../conformance/support.ts';
+import { draft, useFolderFixture } from './folderFixture.ts';
+
+describe('the Publish form', () => {
+  const fixture = useFolderFixture();
+  const key = Buffer.from('ann');
+  const hashed = partitionForKey(key, 4);
+  const original = (hashed + 1) % 4;
+
+  for (const [policy, expected] of [
+    ['compact', original],
+    ['delete', hashed],
+  ] as const)
+    it(`sends an edit with the policy ${policy} to partition ${expected}, and another key by its hash`, async () => {
+      const { client, profile } = await fixture.startEddy();
+      const topic = 'plans';
+      const configs = { 'cleanup.policy': policy };
+      await client.createTopic({ name: topic, partitions: 4, replicationFactor: 1, configs });
+      await client.produce([{ topic, partition: original, key, value: Buffer.from('old') }]);
+      const { session, last } = (await fixture.open(profile)).openTab();
+      await session.receive({ type: 'ready', view: 'messages' });
+      const query = { topic, from: { kind: 'earliest' }, partitions: null, uncommitted: false };
+      await session.receive({ type: 'readRecords', query });
+      const edited = await eventually('the draft', async () => {
+        await session.receive({ type: 'resendRecord', position: { topic, partition: original, offset: 0 } });
+        return last('draft')?.draft;
+      });
+      const changes = [{ value: 'new' }, { tombstone: true }, { key: 'bob', value: 'other' }];
+      for (const change of changes)
+        await session.receive({ type: 'publish', id: 'a', draft: { ...edited, ...change } });
+      const stored = new Map(
+        (await sampleTopic(client, topic)).map((record) => [String(record.value), record.partition]),
+      );
+      assert.deepEqual(
+        ['new', 'null', 'other'].map((value) => stored.get(value)),
+        [expected, expected, partitionForKey(Buffer.from('bob'), 4)],
+      );
+    });
+
+  it('sends no text to a topic with a schema while the registry fails, unless the format is selected', async () => {
+    const topics = ['typed', 'plain'].map((name) => ({ name, partitions: 1 }));
+    const { server, client, profile } = await fixture.startEddy({ topics, schemaRegistryPort: 0 });
+    await client.produce([{ topic: 'typed', value: Buffer.from('00000000010e', 'hex') }]);
+    const url = server.schemaRegistry?.url ?? '';
+    server.setRegistryAvailable(false);
+    const { session, last } = (await fixture.open({ ...profile, schemaRegistry: { url } })).openTab();
+    await session.receive({ type: 'ready', view: 'publish' });
+    const publish = async (topic: string, valueFormat: string): Promise<number> => {
+      await session.receive({ type: 'publish', id: 'a', draft: { ...draft, topic, valueFormat } });
+      return (await sampleTopic(client, topic)).length;
+    };
+    await session.receive({
+      type: 'checkSchema',
+      field: { side: 'value', topic: 'typed', format: '', schema: '', text: null },
+    });
+    assert.equal(last('schemaStatus')?.status.blocksText, true);
+    assert.equal(await publish('typed', ''), 1);
+    assert.match(last('draftProblems')?.problems[0]?.message ?? '', /^No message was published.*HTTP 503/);
+    assert.equal(await publish('typed', 'string'), 2);
+    assert.equal(await publish('plain', ''), 1);
+  });
+});

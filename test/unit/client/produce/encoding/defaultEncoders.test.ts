@@ -1,0 +1,127 @@
+import assert from 'node:assert/strict';
+import type { PublishChoices } from '../../../../../src/client/produce/planPublishing.ts';
+import { RegistryError, type RegistryService } from '../../../../../src/client/schemas/registryService.ts';
+import { useTemporaryProjects } from '../../../services/project/compose/temporaryProject.ts';
+import { listedRegistry, orderSchema } from '../../schemas/listedRegistry.ts';
+import { readInput } from '../input/readInput.ts';
+import { planEncoders, type TopicState } from './planTopic.ts';
+
+const line = '{"id":1}';
+const plain = Buffer.from(line).toString('hex');
+const order = '000000000702';
+const fromHex = (...values: readonly string[]): Buffer[] => values.map((hex) => Buffer.from(hex, 'hex'));
+
+const fail = () => Promise.reject(new RegistryError('unauthorized', 'Denied.'));
+const failingRegistry: RegistryService = {
+  ...listedRegistry,
+  version: fail,
+  versions: fail,
+  findSchema: fail,
+};
+
+function withRules(ruleSet: object): RegistryService {
+  return {
+    ...listedRegistry,
+    async version(subject, version) {
+      const found = await listedRegistry.version(subject, version);
+      return found && { ...found, ruleSet };
+    },
+  };
+}
+
+/** Returns the value as hex, or else the error. */
+async function publish(
+  topic: string,
+  registry: RegistryService | undefined,
+  { input = line, options = {}, ...state }: TopicState & { input?: string; options?: PublishChoices } = {},
+): Promise<string> {
+  const encoders = await planEncoders(options, topic, registry, state);
+  const { messages, error } = await readInput(input, { encoders });
+  return error || Buffer.from(messages[0]?.value ?? []).toString('hex');
+}
+
+describe('the schema of new JSON', () => {
+  const createProject = useTemporaryProjects();
+  const withEntry = (value: unknown): string =>
+    createProject({
+      'order.avsc': orderSchema,
+      '.eddy/schemas.json': JSON.stringify({ topics: [{ topic: '*', value }] }),
+    });
+
+  it("is the topic's subject, or its entry", async () => {
+    assert.equal(await publish('orders', listedRegistry), order);
+    assert.equal(await publish('other', listedRegistry), plain);
+    assert.equal(await publish('other', undefined, { root: withEntry('order.avsc') }), '02');
+    assert.equal(await publish('orders', listedRegistry, { root: withEntry('string') }), plain);
+    assert.equal(await publish('orders', listedRegistry, { root: withEntry({ frame: 'none' }) }), plain);
+  });
+
+  it('is bypassed by the format string, even for bytes that are not text', async () => {
+    const encoders = await planEncoders({ 'value-format': 'string' }, 'orders', listedRegistry);
+    const { messages } = await readInput(Buffer.from('fffd0a', 'hex'), { encoders, format: 'text' });
+    assert.deepEqual(messages[0]?.value, Buffer.from('fffd', 'hex'));
+  });
+
+  it('follows the subject and the Protobuf message of recent messages', async () => {
+    assert.equal(await publish('other', listedRegistry, { recent: fromHex(order) }), order);
+    const refund = '000000000902021001';
+    assert.equal(await publish('other', listedRegistry, { recent: fromHex(refund) }), refund);
+  });
+
+  it('is not guessed among several types, or without a registry', async () => {
+    const recent = fromHex(order, '000000000902021001');
+    assert.match(await publish('other', listedRegistry, { recent }), /several types/);
+    assert.match(await publish('other', undefined, { recent }), /no schema registry/);
+    assert.match(await publish('other', listedRegistry, { recent: fromHex('000000006302') }), /cannot find/);
+  });
+
+  it('is not assumed for longs, or for a few framed messages among others', async () => {
+    assert.equal(await publish('other', undefined, { recent: fromHex('0000018b00000001') }), plain);
+    assert.equal(await publish('other', undefined, { recent: fromHex(order, plain, plain) }), plain);
+  });
+
+  it('is not applied if the applications send text in spite of the subject', async () => {
+    const recent = fromHex(plain, plain, plain, plain, plain);
+    assert.equal(await publish('orders', listedRegistry, { recent }), plain);
+    assert.equal(await publish('orders', listedRegistry, { recent, isOwn: true }), order);
+    assert.equal(await publish('orders', listedRegistry, { recent: recent.slice(1) }), order);
+    assert.equal(await publish('orders', listedRegistry, { recent: [...recent, ...fromHex(order)] }), order);
+  });
+
+  it('needs a working registry only if the entry or a recent message shows a schema', async () => {
+    const warnings: string[] = [];
+    const onWarning = (text: string) => warnings.push(text);
+    assert.equal(await publish('orders', failingRegistry, { recent: fromHex(plain), onWarning }), plain);
+    assert.equal(warnings.length, 0);
+    assert.equal(await publish('orders', failingRegistry, { onWarning }), plain);
+    assert.match(warnings.join(), /could not check .* Denied/);
+    assert.match(await publish('orders', failingRegistry, { recent: fromHex(order) }), /Denied/);
+    assert.match(await publish('orders', failingRegistry, { root: withEntry('order.avsc') }), /Denied/);
+  });
+
+  it('is not needed for a tombstone or for bytes', async () => {
+    const recent = fromHex(order);
+    assert.equal(await publish('orders', failingRegistry, { recent, input: '{"key":"a","value":null}' }), '');
+    const input = '{"value":{"base64":"AAE="}}';
+    assert.equal(await publish('orders', failingRegistry, { recent, input }), '0001');
+  });
+
+  it('is rejected if a rule transforms written data', async () => {
+    const rule = { name: 'mask', type: 'ENCRYPT', kind: 'TRANSFORM', mode: 'WRITEREAD' };
+    for (const ruleSet of [{ domainRules: [rule] }, { encodingRules: [{ ...rule, mode: 'WRITE' }] }]) {
+      assert.match(await publish('orders', withRules(ruleSet)), /the rule "mask" \(ENCRYPT\)/);
+      const options = { 'value-schema': 'orders-value' };
+      await assert.rejects(publish('orders', withRules(ruleSet), { options }), /the rule "mask"/);
+    }
+    for (const change of [{ disabled: true }, { kind: 'CONDITION' }, { mode: 'READ' }, { mode: 'UPGRADE' }])
+      assert.equal(await publish('orders', withRules({ domainRules: [{ ...rule, ...change }] })), order);
+  });
+
+  it("does not apply to an export's text, but to the decoded data of another tool", async () => {
+    const input = JSON.stringify({ partition: 0, offset: 3, key: null, value: line });
+    assert.equal(await publish('orders', listedRegistry, { input }), plain);
+    const kcat = { topic: 'a', partition: 0, offset: 3, tstype: 'create', ts: 1, broker: 1, key: null };
+    const decoded = JSON.stringify({ ...kcat, payload: { id: 1 }, value_schema_id: 7 });
+    assert.equal(await publish('orders', listedRegistry, { input: decoded }), order);
+  });
+});

@@ -1,0 +1,43 @@
+/** Plans publishing to a topic whose recent messages are given. */
+import { englishLocalizer as l10n } from '../../../../../src/base/localizer.ts';
+import type { PayloadEncoders } from '../../../../../src/client/produce/encoding/payloadEncoders.ts';
+import { type PublishChoices, planPublishing } from '../../../../../src/client/produce/planPublishing.ts';
+import type { KeySampleSource } from '../../../../../src/client/produce/send/detectPartitioner.ts';
+import type { RegistryService } from '../../../../../src/client/schemas/registryService.ts';
+import { noChoices, readTopicChoices } from '../../../../../src/client/schemas/topicChoices.ts';
+
+export interface TopicState {
+  readonly root?: string;
+  /** The values of the recent messages. */
+  readonly recent?: readonly Buffer[];
+  /** True if Eddy has published them. */
+  readonly isOwn?: boolean;
+  onWarning?(text: string): void;
+}
+
+export async function planEncoders(
+  options: PublishChoices,
+  topic: string,
+  registry: RegistryService | undefined,
+  { root, recent = [], isOwn = false, onWarning = () => {} }: TopicState = {},
+): Promise<PayloadEncoders> {
+  const records = recent.map((value, offset) => ({
+    topic,
+    partition: 0,
+    offset,
+    key: null,
+    value,
+    headers: [],
+  }));
+  const service = {
+    offsets: async () => [{ partition: 0, low: 0, high: recent.length }],
+    listOwnRanges: async () => (isOwn ? [{ partition: 0, start: 0, end: recent.length }] : []),
+    async read(_request: unknown, { onRecords }: { onRecords(batch: readonly object[]): void }) {
+      onRecords(records);
+      return { done: Promise.resolve(), close: async () => {} };
+    },
+  } as unknown as KeySampleSource;
+  const choices = root === undefined ? noChoices : await readTopicChoices([root]);
+  const target = { service, topic, registry, choices, folder: root ?? process.cwd(), root, l10n, onWarning };
+  return (await planPublishing(target, options)).encoders;
+}
