@@ -5,6 +5,8 @@ import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 
 interface McpOptions {
+  /** The entry point. By default, it is the bundle. */
+  readonly cli?: string;
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
   /** If this is set, the client negotiates the version with its standard transport. */
@@ -29,7 +31,7 @@ class SingleProcessTransport extends StdioClientTransport {}
 
 /** The server's state is in the workspace, so that it never joins the cluster of a real editor. */
 export async function connectMcp(folder: string, options: McpOptions = {}) {
-  const { args = [], env, protocolVersion = '2026-07-28' } = options;
+  const { cli = cliPath, args = [], env, protocolVersion = '2026-07-28' } = options;
   const client = new Client(
     { name: 'test', version: '1.0.0' },
     protocolVersion.startsWith('2025')
@@ -41,7 +43,7 @@ export async function connectMcp(folder: string, options: McpOptions = {}) {
   await client.connect(
     new Transport({
       command: process.execPath,
-      args: [cliPath, 'mcp', ...args],
+      args: [cli, 'mcp', ...args],
       cwd: folder,
       env: { EDDY_STATE_DIR: join(folder, '.state'), NODE_COMPILE_CACHE, ...env },
       stderr: 'ignore',

@@ -1,0 +1,184 @@
+/** Sends one table of inputs through the dashboard's session, a file argument, standard input and MCP. */
+// @slow
+
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { Kafka, logLevel, Partitioners, type Producer } from 'kafkajs';
+import type { ClusterService } from '../../../src/client/clusterService.ts';
+import { sampleTopic } from '../../../src/client/formats/loadTopicShape.ts';
+import { partitionForKey } from '../../../src/client/produce/send/partitioner.ts';
+import { RegistryClient } from '../../../src/client/schemas/registryClient.ts';
+import { startCluster } from '../../../src/cluster/server/startCluster.ts';
+import { useFolderFixture } from '../../integration/cli/ui/folderFixture.ts';
+import { connectMcp, type McpSession } from '../../package/mcpClient.ts';
+import { bootstrapServers } from '../cluster.ts';
+import { cleanUp, eventually, unique } from '../support.ts';
+import { openClient, profile } from './clients.ts';
+import {
+  type PublishInput,
+  partitionCount,
+  publishInputs,
+  type StoredMessage,
+  schemaEntries,
+  schemas,
+} from './publishInputs.ts';
+import { cli } from './terminal.ts';
+import { waitForResult } from './waitForResult.ts';
+
+/** Returns all texts that the user has received. */
+type Way = (topic: string, input: PublishInput) => Promise<string>;
+
+describe('the same input in every front end', () => {
+  const clean = cleanUp();
+  const fixture = useFolderFixture();
+  let folder: string;
+  /** Only its registry is used, because Apache Kafka has none. */
+  let registryHost: Awaited<ReturnType<typeof startCluster>>;
+  let registry: RegistryClient;
+  let mcp: McpSession;
+  let producer: Producer;
+
+  before(async () => {
+    const defaults = { autoCreateTopics: false, defaultPartitions: 1, defaultReplicationFactor: 1 };
+    registryHost = await startCluster(
+      { ...defaults, memoryLimitMebibytes: 64, ports: [0], topics: [], schemaRegistryPort: 0 },
+      { onFailure: assert.ifError, log: () => {}, memoryChanged: () => {} },
+    );
+    registry = new RegistryClient({ url: registryHost.schemaRegistry?.url ?? '' });
+    for (const [name, schema] of Object.entries(schemas))
+      await registry.register(name, { ...schema, references: [] });
+    folder = mkdtempSync(join(tmpdir(), 'eddy-inputs-'));
+    for (const name of ['.eddy', 'data']) mkdirSync(join(folder, name));
+    writeFileSync(join(folder, '.eddy/schemas.json'), JSON.stringify({ topics: schemaEntries }));
+    writeFileSync(join(folder, 'ticket.avsc'), schemas.Ticket.text);
+    const config = `bootstrap.servers=${bootstrapServers().join()}\nschema.registry.url=${registry.url}\n`;
+    writeFileSync(join(folder, 'client.properties'), config);
+    mcp = await connectMcp(folder, {
+      cli,
+      args: ['--cluster', 'test=client.properties', '--allow-writes', 'test'],
+    });
+    const kafka = new Kafka({ brokers: [...bootstrapServers()], logLevel: logLevel.NOTHING });
+    producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner });
+    await producer.connect();
+  });
+
+  after(async () => {
+    await Promise.all([producer.disconnect(), mcp.close()]);
+    await registryHost.close();
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  async function runPublish(args: readonly string[], input: string | Buffer): Promise<string> {
+    // In a project's root, `publish` would scan the code for the types of columns, which needs the bundle.
+    const child = spawn(process.execPath, [cli, 'publish', ...args, '--config', '../client.properties'], {
+      cwd: join(folder, 'data'),
+    });
+    child.stdin.end(input);
+    const { code, stderr } = await waitForResult(child);
+    return `exit code ${code}: ${stderr}`;
+  }
+
+  const dashboard: Way = async (topic, { text, fileName = 'input.jsonl' }) => {
+    const cluster = { ...profile(), schemaRegistry: { url: registry.url } };
+    const { session, host, getOutput } = (
+      await fixture.open(cluster, { folder, allowsWrites: true })
+    ).openTab();
+    const bytes = Buffer.from(text);
+    host.openFile = async () => ({
+      name: fileName,
+      path: undefined,
+      sizeBytes: bytes.length,
+      read: () => Readable.from([bytes]),
+    });
+    host.confirm = async ({ actions }) => actions.find((action) => /^Publish( Anyway)?$/.test(action));
+    await session.receive({ type: 'ready', view: 'publish' });
+    await session.receive({ type: 'publishFile', topic });
+    return getOutput();
+  };
+  const fileArgument: Way = (topic, { text, fileName = 'input.jsonl', options }) => {
+    writeFileSync(join(folder, 'data', fileName), text);
+    return runPublish([topic, fileName, ...(options?.flags ?? [])], '');
+  };
+  const standardInput: Way = (topic, { text, options }) =>
+    runPublish([topic, ...(options?.flags ?? [])], text);
+  const mcpTool: Way = async (topic, { messages, expected, options }) => {
+    const call = expected instanceof RegExp ? mcp.fail : mcp.call;
+    return JSON.stringify(await call('publish', { cluster: 'test', topic, messages, ...options?.mcp }));
+  };
+
+  async function createTopic(client: ClusterService, input: PublishInput): Promise<string> {
+    const { topicPrefix = 'input', isCompacted, subjects = {}, traffic = [] } = input;
+    const name = unique(`${topicPrefix}-test`);
+    const configs = { 'cleanup.policy': isCompacted ? 'compact' : 'delete' };
+    await client.createTopic({ name, partitions: partitionCount, replicationFactor: 1, configs });
+    clean.defer(() => client.deleteTopics([name]));
+    await eventually('the leaders', () =>
+      client.offsets([name]).then(
+        (offsets) => offsets.length === partitionCount || undefined,
+        () => undefined,
+      ),
+    );
+    for (const [side, schema] of Object.entries(subjects))
+      await registry.register(`${name}-${side}`, { ...schemas[schema], references: [] });
+    const messages = traffic.map((message) => ({ ...message, headers: { application: 'shop' } }));
+    if (messages.length > 0) await producer.send({ topic: name, messages });
+    return name;
+  }
+
+  async function check(way: Way, input: PublishInput): Promise<void> {
+    const client = openClient(clean);
+    const topic = await createTopic(client, input);
+    const output = await way(topic, input);
+    const records = await sampleTopic(client, topic, { readTimeoutMs: 30_000 });
+    const stored = records
+      .filter(({ headers }) => headers[0]?.key !== 'application')
+      .map(({ key, value, headers, partition }) =>
+        formatMessage({
+          ...(key && { key: Buffer.from(key) }),
+          value: value && Buffer.from(value),
+          headers: headers.map((header) => [header.key, String(header.value && Buffer.from(header.value))]),
+          partition,
+        }),
+      );
+    const { expected } = input;
+    if (expected instanceof RegExp) assert.match(output, expected);
+    const messages = expected instanceof RegExp ? [] : expected;
+    assert.deepEqual(stored.sort(), messages.map(formatMessage).sort(), `${way.name}: ${stored} ${output}`);
+    if (output.startsWith('exit code'))
+      assert.equal(output.startsWith('exit code 0'), messages.length > 0, output);
+  }
+
+  it('gives a message a new timestamp with --reset-retries, unless --timestamp keeps its own', async () => {
+    const client = openClient(clean);
+    const topic = await createTopic(client, { title: '', text: '', expected: [] });
+    const timestamp = Date.now() - 3_600_000;
+    const toLine = (value: string): string => JSON.stringify({ key: 'a', value, timestamp });
+    await runPublish([topic, '--reset-retries'], toLine('new'));
+    await runPublish([topic, '--reset-retries', '--timestamp', 'keep'], toLine('old'));
+    const records = await sampleTopic(client, topic, { readTimeoutMs: 30_000 });
+    assert.deepEqual(
+      records.map((record) => `${record.value} ${record.timestamp === timestamp}`),
+      ['new false', 'old true'],
+    );
+  });
+
+  for (const input of publishInputs)
+    it(input.title, async () => {
+      const ways = [fileArgument];
+      if (input.options === undefined) ways.push(dashboard);
+      if (!input.needsFileName) ways.push(standardInput);
+      if (input.messages !== undefined) ways.push(mcpTool);
+      await Promise.all(ways.map((way) => check(way, input)));
+    });
+});
+
+function formatMessage({ key, value, headers = [], partition }: StoredMessage): string {
+  const toHex = (data: string | Buffer | null | undefined) =>
+    data == null ? null : Buffer.from(data).toString('hex');
+  const place = key === undefined ? null : (partition ?? partitionForKey(Buffer.from(key), partitionCount));
+  return JSON.stringify([toHex(key), toHex(value), headers, place]);
+}
