@@ -4,6 +4,7 @@ import { UsageError } from '../../../src/base/errors.ts';
 import { englishFormatter } from '../../../src/base/formattingLocalizer.ts';
 import { parseResetTarget } from '../../../src/client/admin/groupOffsets.ts';
 import { parseReadPosition } from '../../../src/client/consume/readPosition.ts';
+import { planPublishing } from '../../../src/client/produce/planPublishing.ts';
 import { readTimestamp } from '../../../src/formats/kafkaFile/values.ts';
 import { compileSelector } from '../../../src/formats/messages/filter/expression.ts';
 import type { StoredRecord } from '../../../src/formats/messages/message.ts';
@@ -11,6 +12,7 @@ import { encodeInput } from '../../../src/mcp/tools/publishInput.ts';
 import { parseResetTime } from '../../../src/views/dashboard/groups/promptForResetTarget.ts';
 import { describeInvalidTime, parseDashboardTime } from '../../../webview/messages/timeFormat.ts';
 import { toDraftTimestamp } from '../../../webview/publish/toDraftTimestamp.ts';
+import { createTarget } from '../client/produce/encoding/planTopic.ts';
 import { readInput } from '../client/produce/input/readInput.ts';
 import { useTimeZone } from './useTimeZone.ts';
 
@@ -135,7 +137,8 @@ for (const zone of zones) {
       const dates = ['2026-12-29T00:00Z', '2026-12-30', '2026-12-31'];
       const { warnings } = await readCsv(...dates);
       const messages = dates.map((timestamp) => ({ timestamp, value: 'a' }));
-      await encodeInput({ topic: 'days', messages }, undefined, '.', (text) => warnings.push(text));
+      const target = await createTarget('days', undefined, { onWarning: (text) => warnings.push(text) });
+      await encodeInput(messages, await planPublishing(target, {}), target);
       const note = 'The date 2026-12-30 means midnight UTC';
       assert.deepEqual(
         warnings.map((text) => text.split(',')[0]),

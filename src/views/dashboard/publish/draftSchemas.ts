@@ -96,7 +96,7 @@ export class DraftSchemas {
     return await withEncoders(plan, (request) => this.#deps.load(request, registry));
   }
 
-  /** Returns the failure that kept the form from suggesting the topic's schema for a field without a format. */
+  /** Returns the failure that hides the schema of the topic from a field without a format. */
   async #findHiddenSchema(field: SchemaField): Promise<EncoderFailure | undefined> {
     const { connection } = this.#frame;
     if (field.format !== '' || connection?.registry === undefined) return undefined;

@@ -71,7 +71,7 @@ class ScriptedPool extends ConnectionPool {
     const state = { errorCode: 0, leaderId: this.leaderId, replicaNodes: [1, 2, 3], isrNodes: [1, 2] };
     const partitions = [0, 1].map((partitionIndex) => ({ ...state, partitionIndex }));
     const topics = [{ name: 't', errorCode: takeCode(this.metadataOutcomes), partitions }];
-    return { brokers: [{ nodeId: 1, host: '127.0.0.1', port: 0 }], topics };
+    return { errorCode: 0, brokers: [{ nodeId: 1, host: '127.0.0.1', port: 0 }], topics };
   }
 
   #produce({ acks, topicData }: RequestBody): object {

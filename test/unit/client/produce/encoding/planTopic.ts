@@ -1,5 +1,6 @@
 /** Plans publishing to a topic whose recent messages are given. */
 import { englishLocalizer as l10n } from '../../../../../src/base/localizer.ts';
+import type { PublishTopic } from '../../../../../src/client/produce/encoding/defaultEncoders.ts';
 import type { PayloadEncoders } from '../../../../../src/client/produce/encoding/payloadEncoders.ts';
 import { type PublishChoices, planPublishing } from '../../../../../src/client/produce/planPublishing.ts';
 import type { KeySampleSource } from '../../../../../src/client/produce/send/detectPartitioner.ts';
@@ -19,8 +20,16 @@ export async function planEncoders(
   options: PublishChoices,
   topic: string,
   registry: RegistryService | undefined,
-  { root, recent = [], isOwn = false, onWarning = () => {} }: TopicState = {},
+  state: TopicState = {},
 ): Promise<PayloadEncoders> {
+  return (await planPublishing(await createTarget(topic, registry, state), options)).encoders;
+}
+
+export async function createTarget(
+  topic: string,
+  registry: RegistryService | undefined,
+  { root, recent = [], isOwn = false, onWarning = () => {} }: TopicState = {},
+): Promise<PublishTopic> {
   const records = recent.map((value, offset) => ({
     topic,
     partition: 0,
@@ -38,6 +47,5 @@ export async function planEncoders(
     },
   } as unknown as KeySampleSource;
   const choices = root === undefined ? noChoices : await readTopicChoices([root]);
-  const target = { service, topic, registry, choices, folder: root ?? process.cwd(), root, l10n, onWarning };
-  return (await planPublishing(target, options)).encoders;
+  return { service, topic, registry, choices, folder: root ?? process.cwd(), root, l10n, onWarning };
 }

@@ -34,7 +34,15 @@ describe('the format whole', () => {
     for (const key of [{ key: '7' }, { keyField: 'id' }]) {
       const { messages } = await readInput(value, { format, overrides: { ...key, headers, partition: 2 } });
       assert.deepEqual(messages, [
-        { line: 1, offset: undefined, key: Buffer.from('7'), value, headers, partition: 2, timestamp: undefined },
+        {
+          line: 1,
+          offset: undefined,
+          key: Buffer.from('7'),
+          value,
+          headers,
+          partition: 2,
+          timestamp: undefined,
+        },
       ]);
     }
   });
