@@ -157,7 +157,11 @@ describe('a command without connection options', () => {
       assert.match(stderr, /127\.0\.0\.1:9091, the port in \.eddy\/cluster\.json.*--bootstrap-servers/, line);
       assert.equal(code, 3);
     }
-    assert.equal((await eddy('topics', redirect)).stdout, '');
+    for (const line of ['topics', 'doctor', 'status']) {
+      const { stdout, stderr } = await eddy(line, redirect);
+      assert.match(stderr, /the port in \.eddy\/cluster\.json.*--bootstrap-servers/, line);
+      assert.equal(stdout, '');
+    }
     assert.match((await eddy('topics --bootstrap-servers 127.0.0.1:9092', redirect)).stdout, /^orders\t/m);
   });
 

@@ -41,7 +41,7 @@ const clusterOptions = {
 export interface ClusterArguments extends ClusterSelection {
   /** If true, the address is printed on standard error before the command runs. */
   readonly isChange?: boolean;
-  /** If true, the command can delete data, and never falls back to another project's cluster. */
+  /** If true, the command can delete data, so it checks which project owns the cluster. */
   readonly canDelete?: boolean;
   /** The path of the cluster file, if an option selects it. */
   readonly file?: string | undefined;
@@ -111,7 +111,9 @@ export async function withCluster(
   const service = new TerminalClient({ ...profile, beforeWrite }, isAddressKnown ? undefined : note);
   try {
     if (cluster.canDelete) await checkClusterOwner(service, resolved, cluster.file);
-    return await work(service, registry && new RegistryClient(registry, profile.readOnlyReason));
+    const code = await work(service, registry && new RegistryClient(registry, profile.readOnlyReason));
+    if (code === 3) reportClosedPort(resolved, cluster.file);
+    return code;
   } catch (error) {
     if (error instanceof UsageError) {
       printError(error.message);
@@ -121,15 +123,18 @@ export async function withCluster(
       error instanceof RegistryError ? [error.message] : await explainError(toKafkaError(error), profile);
     if (!isChange && resolved.source === serversVariable) printError(note);
     for (const message of messages) printError(message);
-    const { source, closedServer } = resolved;
-    if (source === clusterFilePath && closedServer === profile.bootstrapServers[0])
-      printError(
-        `nothing listens on ${closedServer}, the port in ${source}. Start this project's cluster, or select another one with --bootstrap-servers`,
-      );
+    reportClosedPort(resolved, cluster.file);
     return 3;
   } finally {
     await service.close();
   }
+}
+
+function reportClosedPort({ profile, source, closedServer }: ResolvedCluster, file: string = source): void {
+  if (source !== clusterFilePath || closedServer !== profile.bootstrapServers[0]) return;
+  printError(
+    `nothing listens on ${closedServer}, the port in ${file}. Start this project's cluster, or select another one with --bootstrap-servers`,
+  );
 }
 
 /**

@@ -9,9 +9,14 @@ export async function isEddyBroker(address: string, brokerId: number): Promise<b
   const client = new ClusterClient({ profile, isSingleCommand: true });
   const timer = setTimeout(() => void client.close(), timeoutMs);
   try {
-    const { brokers } = await client.metadata();
-    const hasId = brokers.some(({ id, port }) => id === brokerId && address.endsWith(`:${port}`));
-    return hasId && (await client.eddy()) !== undefined;
+    const control = await client.eddy();
+    if (control === undefined) return false;
+    // Unlike the metadata, the status is complete during a fault. However, it needs a permission.
+    const brokers = await control.request({ type: 'status' }, 'status').then(
+      ({ nodes }) => nodes.map(({ nodeId, port }) => ({ id: nodeId, port })),
+      async () => (await client.metadata()).brokers,
+    );
+    return brokers.some(({ id, port }) => id === brokerId && address.endsWith(`:${port}`));
   } catch {
     return false;
   } finally {
