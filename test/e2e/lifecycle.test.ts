@@ -144,7 +144,7 @@ describe('lifecycle of the embedded cluster', function () {
     await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
     await assertContinues();
     await runCommand(page, 'Eddy: Restart Cluster');
-    await waitForStop(() => pressEnter('The number of brokers has changed from 3 to 2.', 'brokers'));
+    await waitForStop(() => pressEnter('of the embedded cluster has changed from 3 to 2.', 'brokers'));
     await assertContinues();
   });
 

@@ -45,6 +45,7 @@ describe('commands with two clusters', () => {
     await editor.withAdmin((admin) =>
       admin.createTopics({ topics: [{ topic: 'orders', numPartitions: 1 }] }),
     );
+    editor.writeFile('fines.kafka', 'PRODUCER fine\ntopic: fines\nevery: 200ms\nlate\n');
     editor.writeFile('loan.json', '{"title":"Emma"}');
     editor.writeFile('client.properties', `bootstrap.servers=${staging.bootstrapServers}\n`);
     await runCommand(page, 'Eddy: Import Cluster from File');
@@ -150,7 +151,6 @@ describe('commands with two clusters', () => {
   it('keeps the selected cluster and its schedule during Show Client Configuration', async () => {
     const { page } = editor;
     await switchTo('staging');
-    editor.writeFile('fines.kafka', 'PRODUCER fine\ntopic: fines\nevery: 200ms\nlate\n');
     await openFile(page, 'fines.kafka');
     await page.locator('.codelens-decoration').getByText('Publish to staging every').click();
     await page.locator('.statusbar-item', { hasText: '1 running activity' }).waitFor();
@@ -194,8 +194,9 @@ describe('commands with two clusters', () => {
     const item = page.locator('.statusbar-item', { hasText: /qa.*eddy\.refresh.*\(bug\)/ }).first();
     await item.waitFor();
     assert.equal(await page.locator('.statusbar .codicon-bug').count(), 0);
-    await runCommand(page, 'Eddy: Create Topic');
-    const notification = findNotification('is read-only');
+    await runCommand(page, 'Eddy: Test Connection');
+    await pickItem(page, 'Select a cluster', '[qa]');
+    const notification = findNotification('eddy.refresh');
     assert.match(await notification.innerText(), /\(command:eddy\.refresh\)/);
     assert.equal(await notification.locator('.notification-list-item-message a').count(), 0);
   });

@@ -35,7 +35,7 @@ export const lifecyclePrompts = {
     const choice = await vsCodeDialogs.confirm({
       severity: 'warning',
       message: vscode.l10n.t(
-        'The number of brokers has changed from {0} to {1}.',
+        'The number of brokers of the embedded cluster has changed from {0} to {1}.',
         storedCount,
         configuredCount,
       ),
@@ -70,7 +70,7 @@ export async function confirmFileChanges(
   const [apply, skip] = [vscode.l10n.t('Apply and Start'), vscode.l10n.t('Start Without Changes')];
   const choice = await showDialog(
     'warning',
-    vscode.l10n.t('{0} has changed since the cluster last ran.', clusterFilePath),
+    vscode.l10n.t('{0} has changed since the embedded cluster last ran.', clusterFilePath),
     formatPendingChanges({ changes, notes: [] }, vscode.l10n),
     // The first button is the default.
     ...(hasDeletingChange({ changes }) ? [skip, apply] : [apply, skip]),

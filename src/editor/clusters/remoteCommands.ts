@@ -2,6 +2,7 @@
 
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
+import { getClusterName } from '../../client/clusterName.ts';
 import { findClusters } from '../../services/run/preconditions.ts';
 import { type ClusterDraft, isComplete } from '../../services/savedClusters/clusterDraft.ts';
 import { toRegistryDraft } from '../../services/savedClusters/registryDraft.ts';
@@ -189,7 +190,10 @@ async function offerEdit(saved: SavedCluster, { failed, text }: TestSummary): Pr
 
 async function remove(clusters: WindowClusters, remotes: RemoteClusters, saved: SavedCluster): Promise<void> {
   const action = vscode.l10n.t('Remove');
-  const question = vscode.l10n.t('Remove {0} from the list?', saved.name);
+  const { id, name, bootstrapServers } = saved;
+  const listOtherClusters = () => remotes.list.filter((other) => other.id !== id);
+  const shownName = getClusterName({ id, name, bootstrapServers, listOtherClusters });
+  const question = vscode.l10n.t('Remove {0} from the list?', shownName);
   const detail = vscode.l10n.t(
     'The connection settings and saved secrets are deleted from VS Code. The cluster itself is not changed.',
   );

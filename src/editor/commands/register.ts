@@ -135,5 +135,6 @@ async function showFailure(
   }
   if (name === 'UNKNOWN' && !(error instanceof RegistryError)) log.error(errorStack(error));
   const text = name === 'UNKNOWN' ? message : appendErrorName(message, name);
-  await showNotice('error', prefixClusterName(text, changed));
+  const namesCluster = isRemote && (name === 'CLOSED' || name === 'READ_ONLY');
+  await showNotice('error', namesCluster ? text : prefixClusterName(text, changed));
 }

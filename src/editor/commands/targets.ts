@@ -106,7 +106,11 @@ export function readRow(argument: unknown): Row {
 /** Returns the saved cluster with this ID. Without an ID, prompts the user to select a cluster. */
 export async function findSavedCluster(clusters: readonly SavedCluster[], id: string | undefined) {
   if (id !== undefined) return clusters.find((saved) => saved.id === id);
-  const items = clusters.map((saved) => ({ label: saved.name, value: saved }));
+  const items = clusters.map((saved) => ({
+    label: saved.name,
+    description: saved.bootstrapServers[0] ?? '',
+    value: saved,
+  }));
   return await pick(items, { title: vscode.l10n.t('Select a cluster') });
 }
 

@@ -6,6 +6,7 @@
 import * as vscode from 'vscode';
 import type { Example } from '../../views/dashboard/example/example.ts';
 import { removeExample, startExample } from '../../views/dashboard/example/exampleActions.ts';
+import { nameLocalCluster } from '../clusters/nameLocalCluster.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
@@ -17,7 +18,7 @@ export function exampleCommands(example: Example, clusters: WindowClusters) {
   return {
     'eddy.example.start': () => withViewProgress(() => start(example, clusters)),
     'eddy.example.stop': () => withViewProgress(async () => example.stop()),
-    'eddy.example.remove': () => withViewProgress(() => remove(example)),
+    'eddy.example.remove': () => withViewProgress(() => remove(example, clusters)),
   } satisfies Handlers;
 }
 
@@ -31,6 +32,7 @@ async function start(example: Example, clusters: WindowClusters): Promise<void> 
   );
 }
 
-async function remove(example: Example): Promise<void> {
-  void showNotice(...(await removeExample(example, vscode.l10n)));
+async function remove(example: Example, { local }: WindowClusters): Promise<void> {
+  const [severity, text] = await removeExample(example, vscode.l10n);
+  void showNotice(severity, nameLocalCluster(text, local));
 }

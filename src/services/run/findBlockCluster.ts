@@ -13,7 +13,7 @@ export interface BlockCluster {
 
 /**
  * @param name the ID or name in the block, or else the ID of the selected cluster
- * @param connected the cluster of the open connection.
+ * @param connected the cluster of the open connection
  */
 export function findBlockCluster(
   name: string,

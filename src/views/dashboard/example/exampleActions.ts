@@ -1,6 +1,7 @@
 /** Starts, stops and removes the example for the user. */
 
 import type { Localizer } from '../../../base/localizer.ts';
+import { prefixClusterName } from '../../../client/clusterName.ts';
 import type { ActionInputs } from '../actionInputs.ts';
 import type { HostDialogs, NoticeSeverity } from '../host/dashboardHost.ts';
 import type { Example } from './example.ts';
@@ -29,8 +30,12 @@ export async function runExampleAction(
       );
     case 'stop':
       return example?.stop();
-    case 'remove':
-      return example && void host.notify(...(await removeExample(example, host.l10n)));
+    case 'remove': {
+      if (example === undefined) return undefined;
+      const profile = access.current?.service.profile;
+      const [severity, text] = await removeExample(example, host.l10n);
+      return void host.notify(severity, prefixClusterName(text, profile));
+    }
     case 'connect': {
       const servers = access.current?.service.profile.bootstrapServers.join(',');
       if (servers === undefined) return undefined;

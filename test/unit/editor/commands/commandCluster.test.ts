@@ -156,6 +156,14 @@ describe('a command whose cluster changes during a prompt', () => {
     assert.equal(await acceptsName('qa', 'QA'), true);
   });
 
+  it('names the address before it removes one of two clusters with the same name', async () => {
+    const duplicate = { ...staging, id: 'duplicate', bootstrapServers: ['kafka:1'] };
+    mock.getter(RemoteClusters.prototype, 'list', () => [staging, duplicate]);
+    user.selects = undefined;
+    await commands.executeCommand('eddy.cluster.remove', 'duplicate');
+    assert.match(user.messages.join(), /Remove staging \(kafka:1\) from the list\?/);
+  });
+
   it('rejects changes of the cluster and its registry after the connection has ended', async () => {
     const { service, registry } = createConnection({
       id: 'staging',
