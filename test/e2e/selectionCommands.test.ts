@@ -153,6 +153,7 @@ describe('commands with two clusters', () => {
     await switchTo('staging');
     await openFile(page, 'fines.kafka');
     await page.locator('.codelens-decoration').getByText('Publish to staging every').click();
+    await closeDialog(page, 'Publish');
     await page.locator('.statusbar-item', { hasText: '1 running activity' }).waitFor();
     await runCommand(page, 'Eddy: Show Client Configuration');
     await pickItem(page, `Client Configuration on ${embedded}`, 'Java');

@@ -8,7 +8,8 @@ const { findSavedCluster, pickTopic } = await import('../../../../src/editor/com
 const service = { metadata: async () => ({ topics: [{ name: 'loans' }] }) };
 const prompts = {
   topic: () => pickTopic(service as never),
-  cluster: async () => (await findSavedCluster([{ name: 'loans' } as never], undefined))?.name,
+  cluster: async () =>
+    (await findSavedCluster([{ name: 'loans', bootstrapServers: [] } as never], undefined))?.name,
 };
 
 describe('the prompt for the target of a command', () => {
