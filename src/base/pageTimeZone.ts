@@ -6,8 +6,7 @@ import { BoundedMap } from './boundedMap.ts';
 
 const dayMs = 86_400_000;
 const maxCachedDays = 1_000;
-/** Each bundle has its own copy of this module, so they share the zone through a global. */
-const shared = globalThis as { eddyPageTimeZone?: TimeZone | undefined };
+let pageTimeZone: TimeZone | undefined;
 
 export class TimeZone {
   /** An IANA name, such as `Asia/Seoul`. */
@@ -64,11 +63,11 @@ export function findTimeZone(name: string): TimeZone | undefined {
 
 /** Returns undefined until a page has reported its zone. Local time then means the zone of the process. */
 export function getPageTimeZone(): TimeZone | undefined {
-  return shared.eddyPageTimeZone;
+  return pageTimeZone;
 }
 
 export function setPageTimeZone(zone: TimeZone | undefined): void {
-  shared.eddyPageTimeZone = zone;
+  pageTimeZone = zone;
 }
 
 export function getLocalZoneName(): string {
