@@ -1,5 +1,7 @@
 /** Tests that typed times are in the zone of their page, whatever the zone of Eddy's process. */
 import type { Page } from 'playwright-core';
+import { button, capture, dialog, pickItem } from './controls.ts';
+import { waitForEqual } from './reach.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 
 const hourMs = 3_600_000;
@@ -42,5 +44,22 @@ describe('pages in different time zones', () => {
       await page.locator('#records-filter').fill('timestamp < timestamp("2025-06-01 12:00")');
       await page.getByText(`${count} of 24 messages shown`).waitFor();
     }
+  });
+
+  it('resets a group to a time in the zone of the page, and names that zone', async () => {
+    const { client } = cluster;
+    await client.admin.alterGroupOffsets('billing', [{ topic: 'orders', partition: 0, offset: 24 }]);
+    const page = await open('Asia/Seoul');
+    await page.goto(new URL('#/groups?group=billing', page.url()).href);
+    await button(page, 'More group actions').click();
+    await button(page, 'Reset offsets…').click();
+    await dialog(page).getByRole('combobox').fill('2025-06-01 12:00');
+    await pickItem(page, /since 2025-06-01 12:00:00 Asia\/Seoul/);
+    await dialog(page)
+      .getByText(/Reset.*since 2025-06-01 12:00:00 Asia\/Seoul/)
+      .waitFor();
+    await capture(page, 'reset-in-seoul');
+    await button(dialog(page), 'OK').click();
+    await waitForEqual(async () => (await client.describeGroup('billing')).partitions[0]?.committed, 3);
   });
 });
