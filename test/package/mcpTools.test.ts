@@ -323,4 +323,12 @@ function testDescribeAndTrace(): void {
     const places = untrustedSteps.map((step: Record<string, string>) => `${step.topic} ${step.matchedIn}`);
     assert.deepEqual(places, ['carts key', 'parcels value.cart']);
   });
+
+  it('cuts the possibly unrelated steps of a trace first', async () => {
+    await send('crates', [{ value: '{"crateId":77}', timestamp: String(Date.now() - 60_000) }]);
+    await send('sensors', Array(40).fill({ key: '77', value: '{}' }));
+    const { untrustedSteps } = await mcp.call('trace', { value: 77, in: 'value.crateId' });
+    const [first, second] = untrustedSteps;
+    assert.deepEqual([untrustedSteps.length, first.topic, second.isPossiblyUnrelated], [30, 'crates', true]);
+  });
 }

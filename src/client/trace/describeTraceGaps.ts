@@ -49,6 +49,8 @@ function describe(reason: TraceGapReason, topics: string, l10n: Localizer): stri
       return l10n.t('Values that could not be decoded were not searched: {0}.', topics);
     case 'cancelled':
       return l10n.t('The trace was cancelled. Messages not searched: {0}.', topics);
+    case 'tooManyUnrelated':
+      return l10n.t('More possibly unrelated messages are not listed: {0}.', topics);
     case 'tooManyMatches':
       return l10n.t(
         'The trace stopped because there are too many matches. Messages not searched: {0}.',

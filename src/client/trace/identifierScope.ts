@@ -25,6 +25,7 @@ export class IdentifierScope {
   /** Like `#entity`, but a key or a plain `id` takes it from its topic. Undefined if it is unknown. */
   readonly #tracedEntity: string | undefined;
   readonly #originTopic: string;
+  readonly #isKey: boolean;
   readonly #isNumber: boolean;
 
   constructor({ origin, originTopic = '', value }: TraceRequest) {
@@ -34,6 +35,7 @@ export class IdentifierScope {
     this.#entity = isCorrelationName(this.#name) ? '' : identifierName.exec(this.#name)?.[1];
     this.#tracedEntity = this.isPlainId ? findEntity(originTopic) : this.#entity || undefined;
     this.#originTopic = originTopic;
+    this.#isKey = origin?.kind === 'key';
     this.#isNumber = /^-?[\d.]+$/.test(value);
   }
 
@@ -63,6 +65,11 @@ export class IdentifierScope {
   isEntityField(path: readonly string[]): boolean {
     if (this.#tracedEntity === undefined) return false;
     return toName(path) === (this.isPlainId ? `${this.#tracedEntity}id` : this.#name);
+  }
+
+  /** Returns true for the `id` of a message in the topic whose key is traced. */
+  isOriginId(topic: string, path: readonly string[]): boolean {
+    return this.#isKey && topic === this.#originTopic && path[0] === 'value' && toName(path) === 'id';
   }
 
   /** Returns true if the traced value, as a key or a plain `id` of the topic, can identify something else. */

@@ -10,9 +10,10 @@ import type { KafkaError } from '../errors.ts';
 import { scanRanges } from '../search/scanRanges.ts';
 import type { ScanFailure, ScanResult } from '../search/scanRequest.ts';
 import { countOffsets } from '../search/scanState.ts';
+import type { TraceMatch } from './matchRelations.ts';
 import type { TracePlan } from './planTrace.ts';
 import { sortSteps } from './sortSteps.ts';
-import type { TraceMatch, TraceSelector } from './traceSelector.ts';
+import type { TraceSelector } from './traceSelector.ts';
 import type { TraceControls, TraceGap, TraceGapReason, TraceProgress, TraceResult } from './traceValue.ts';
 
 type GapCause = Pick<TraceGap, 'reason' | 'detail'>;
@@ -88,7 +89,7 @@ export class TraceScan {
       (match) => this.#matches.push(this.#selector.toMatch(match)),
       () => true,
     );
-    this.#progress = { ...this.#progress, steps: sortSteps(this.#selector.toSteps(this.#matches)) };
+    this.#progress = { ...this.#progress, steps: sortSteps(this.#selector.relations.toSteps(this.#matches)) };
   }
 
   #addFailure({ topic, partition, scope, error }: ScanFailure): void {

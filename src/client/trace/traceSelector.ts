@@ -7,13 +7,10 @@ import { findDecodingProblem } from '../../formats/messages/filter/findUnsearche
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { copyRecord } from '../consume/copyRecord.ts';
 import type { RecordDecoder } from '../formats/recordDecoder.ts';
+import { MatchRelations, type TraceMatch } from './matchRelations.ts';
 import { TracePrefilter } from './tracePrefilter.ts';
-import type { TraceGap, TraceRequest, TraceStep } from './traceValue.ts';
-import { type Relation, ValueMatcher } from './valueMatcher.ts';
-
-export interface TraceMatch extends Pick<TraceStep, 'record' | 'matchedIn'> {
-  readonly relation: Relation;
-}
+import type { TraceGap, TraceRequest } from './traceValue.ts';
+import { ValueMatcher } from './valueMatcher.ts';
 
 /** Formats are detected from a topic's first messages, because the candidates alone are a biased sample. */
 const sampleSize = 50;
@@ -21,9 +18,8 @@ const maxSampledBytes = 4 * 1024;
 
 export class TraceSelector {
   readonly prefilter: TracePrefilter;
+  readonly relations: MatchRelations;
   readonly #matcher: ValueMatcher;
-  /** Set if the origin is the key or `id` of this topic's messages. */
-  readonly #originTopic: string | undefined;
   readonly #samples = new Map<string, { seen: number; readonly records: StoredRecord[] }>();
   readonly #decoders: ReadonlyMap<string, RecordDecoder>;
   readonly #undecoded = new Map<string, TraceGap>();
@@ -32,13 +28,13 @@ export class TraceSelector {
   constructor(request: TraceRequest, decoders: ReadonlyMap<string, RecordDecoder>) {
     this.#decoders = decoders;
     this.#matcher = new ValueMatcher(request);
-    if (this.#matcher.tracesPlainId) this.#originTopic = request.originTopic;
+    this.relations = new MatchRelations(this.#matcher.tracesPlainId ? request.originTopic : undefined);
     this.prefilter = new TracePrefilter(this.#matcher.value, (topic) => decoders.get(topic));
   }
 
-  /** The candidates whose value could not be decoded. */
+  /** The candidates whose value could not be decoded, and the matches beyond a topic's limit. */
   get gaps(): readonly TraceGap[] {
-    return [...this.#undecoded.values()];
+    return [...this.#undecoded.values(), ...this.relations.gaps];
   }
 
   /** Returns the decoded matches in their original order. */
@@ -59,7 +55,8 @@ export class TraceSelector {
       if (!isRunning()) break;
       const test = ([position, record]: readonly [number, StoredRecord]): void => {
         if (this.#matcher.match(record) === undefined) this.#countIfUndecoded(record);
-        else matches[indexes[position] as number] = record;
+        else if (this.relations.add(topic, this.#matcher.relate(record)))
+          matches[indexes[position] as number] = record;
       };
       await forEachInSlices([...decoded.entries()], test, isRunning);
     }
@@ -70,20 +67,6 @@ export class TraceSelector {
   toMatch(record: StoredRecord): TraceMatch {
     const matchedIn = this.#matcher.match(record) as string;
     return { record, matchedIn, relation: this.#matcher.relate(record) };
-  }
-
-  /** Omits the matches that belong to another entity. */
-  toSteps(matches: readonly TraceMatch[]): readonly TraceStep[] {
-    const isOrigin = ({ record }: TraceMatch): boolean => record.topic === this.#originTopic;
-    // The origin's topic can contradict its name, as if `orders` is keyed by customer.
-    const isEntityWrong = matches.some((match) => isOrigin(match) && match.relation === 'other');
-    return matches
-      .filter(({ relation }) => relation !== 'other' || isEntityWrong)
-      .map((match) => ({
-        record: match.record,
-        matchedIn: match.matchedIn,
-        isPossiblyUnrelated: match.relation !== 'same' && !isOrigin(match),
-      }));
   }
 
   #addToSample(record: StoredRecord): void {

@@ -83,6 +83,8 @@ export type TraceGapReason =
   /** Messages whose bytes may contain the value, but whose key or value could not be decoded. */
   | 'undecoded'
   | 'cancelled'
+  /** Possibly unrelated steps beyond the limit of their topic. */
+  | 'tooManyUnrelated'
   | 'tooManyMatches';
 
 /** A part of a topic that was not searched. */

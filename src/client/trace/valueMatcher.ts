@@ -76,7 +76,9 @@ export class ValueMatcher {
         (path) => path !== undefined && classifyName(path) === kind && this.#isInScope(record.topic, path),
       ) !== undefined;
     if (matchesIn('entity')) return 'same';
-    if (hasEntityField(record, scope)) return 'other';
+    if (hasSetField(record, (path) => scope.isEntityField(path))) return 'other';
+    if (hasSetField(record, (path) => scope.isOriginId(record.topic, path)) && !matchesIn('plain'))
+      return 'other';
     return scope.isAmbiguousIn(record.topic) && !matchesIn('correlation') ? 'possible' : 'same';
   }
 
@@ -147,9 +149,9 @@ export class ValueMatcher {
 }
 
 /** Empty text and 0 do not count, because they are the defaults of an unset field. */
-function hasEntityField(record: StoredRecord, scope: IdentifierScope): boolean {
+function hasSetField(record: StoredRecord, accepts: (path: readonly string[]) => boolean): boolean {
   const isSet: FieldTest = (field, path) =>
-    String(field) !== '' && String(field) !== '0' && scope.isEntityField(path.map(String));
+    String(field) !== '' && String(field) !== '0' && accepts(path.map(String));
   if (record.headers.some(({ key }, index) => isSet(headerText(record, index) ?? '', [key]))) return true;
   return (['key', 'value'] as const).some((side) => {
     const bytes = record[side];

@@ -3,7 +3,12 @@
 import { englishLocalizer } from '../../base/localizer.ts';
 import { HistoryReader } from '../../client/history/historyReader.ts';
 import { describeTraceGaps } from '../../client/trace/describeTraceGaps.ts';
-import { maxTraceValueLength, type TraceOrigin, traceValue } from '../../client/trace/traceValue.ts';
+import {
+  maxTraceValueLength,
+  type TraceOrigin,
+  type TraceStep,
+  traceValue,
+} from '../../client/trace/traceValue.ts';
 import { listDecodingWarnings } from '../../formats/messages/decoded.ts';
 import { previewMessage } from '../../formats/messages/messagePreview.ts';
 import { z } from '../mcpLibraries.ts';
@@ -48,7 +53,7 @@ export const traceTool = defineTool({
       );
     if (steps.length > maxSteps)
       notes.push(`The result was cut to the newest ${maxSteps} matches. Narrow it with in or topics.`);
-    const newest = steps.slice(-maxSteps);
+    const newest = selectNewest(steps);
     const found = newest.map(({ record }) => record);
     const records = args.deliveries ? await new HistoryReader(cluster.service).addHistories(found) : found;
     notes.push(...(await listDeliveryNotes(cluster.service, records)), ...listDecodingWarnings(records));
@@ -62,6 +67,14 @@ export const traceTool = defineTool({
     return { matchCount: steps.length, scannedCount: scanned, notes, untrustedSteps };
   },
 });
+
+/** A possibly unrelated step never displaces a certain one. */
+function selectNewest(steps: readonly TraceStep[]): readonly TraceStep[] {
+  const uncertain = steps.filter((step) => step.isPossiblyUnrelated);
+  const certain = steps.filter((step) => !step.isPossiblyUnrelated);
+  const selected = new Set([...uncertain, ...certain].slice(-maxSteps));
+  return steps.filter((step) => selected.has(step));
+}
 
 function toOrigin(place: string | undefined): TraceOrigin | undefined {
   if (place === undefined) return undefined;

@@ -1,9 +1,11 @@
 /** A table of model-labelled examples for traces of a short number, which several entities share. */
 import assert from 'node:assert/strict';
+import type { RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
 import { measureElapsedMs } from '../../../../src/client/trace/measureElapsedMs.ts';
 import { TraceSelector } from '../../../../src/client/trace/traceSelector.ts';
 import type { TraceRequest, TraceStep } from '../../../../src/client/trace/traceValue.ts';
 import { ValueMatcher } from '../../../../src/client/trace/valueMatcher.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 
 type Message = NonNullable<Parameters<typeof record>[1]>;
@@ -14,7 +16,9 @@ function trace(request: TraceRequest, messages: readonly Message[]): readonly Tr
   const matches = messages
     .map((message, offset) => record(offset, { key: null, value: {}, ...message }))
     .filter((candidate) => new ValueMatcher(request).match(candidate) !== undefined);
-  return selector.toSteps(matches.map((match) => selector.toMatch(match)));
+  const related = matches.map((match) => selector.toMatch(match));
+  for (const { record, relation } of related) selector.relations.add(record.topic, relation);
+  return selector.relations.toSteps(related);
 }
 
 const byKey = (originTopic: string, value = '13'): TraceRequest => ({
@@ -87,6 +91,63 @@ describe('a trace of a number that several entities share', () => {
       steps.map(({ isPossiblyUnrelated }) => isPossiblyUnrelated),
       [false, true],
     );
+  });
+
+  it("omits nothing if the origin's key differs from its own id", () => {
+    const steps = trace(byKey('orders'), [
+      { topic: 'orders', key: '13', value: { id: 99, customerId: 13 } },
+      { topic: 'payments', key: '13', value: { orderId: 99 } },
+    ]);
+    assert.deepEqual(
+      steps.map(({ isPossiblyUnrelated }) => isPossiblyUnrelated),
+      [false, true],
+    );
+  });
+
+  for (const value of [{ id: 13 }, { id: 'e7', orderId: 13 }, { id: 'e7', data: { id: 13 } }, { amount: 5 }])
+    it(`omits the payment of another order if the origin is ${JSON.stringify(value)}`, () => {
+      const steps = trace(byKey('orders'), [
+        { topic: 'orders', key: '13', value },
+        { topic: 'payments', key: '13', value: { orderId: 99 } },
+      ]);
+      assert.equal(steps.length, 1);
+    });
+
+  describe('with many messages that share the key', () => {
+    const repeat = (message: Message): readonly Message[] => Array.from({ length: 150 }, () => message);
+
+    async function select(request: TraceRequest, messages: readonly Message[]) {
+      const decoder = { decode: async (records: readonly StoredRecord[]) => records } as RecordDecoder;
+      const selector = new TraceSelector(
+        request,
+        new Map(messages.map(({ topic = '' }) => [topic, decoder])),
+      );
+      const records = messages.map((message, offset) => record(offset, { value: {}, ...message }));
+      const matches = await selector.select(records, new AbortController().signal);
+      const count = (topic: string): number => matches.filter((match) => match.topic === topic).length;
+      return { count, gaps: selector.gaps };
+    }
+
+    it('leaves room for the certain steps, and reports the possible ones that it omits', async () => {
+      const { count, gaps } = await select(byField('orderId'), [
+        ...repeat({ topic: 'clicks', key: '13' }),
+        ...repeat({ topic: 'payments', key: '13', value: { orderId: 99 } }),
+        ...repeat({ topic: 'orders', key: '13' }),
+        { topic: 'shipments', key: '13' },
+      ]);
+      assert.deepEqual(['clicks', 'payments', 'orders', 'shipments'].map(count), [100, 100, 150, 1]);
+      assert.deepEqual(gaps, [{ topic: 'clicks', reason: 'tooManyUnrelated', messages: 50 }]);
+    });
+
+    it('keeps all messages of an origin that contradicts its name, and reports the others', async () => {
+      const ofCustomer = { key: '13', value: { orderId: 99 } };
+      const { count, gaps } = await select(byKey('orders'), [
+        ...repeat({ topic: 'payments', ...ofCustomer }),
+        ...repeat({ topic: 'orders', ...ofCustomer }),
+      ]);
+      assert.deepEqual(['payments', 'orders'].map(count), [100, 150]);
+      assert.deepEqual(gaps, [{ topic: 'payments', reason: 'tooManyUnrelated', messages: 50 }]);
+    });
   });
 
   it('measures the delays without the marked steps', () => {

@@ -1,0 +1,55 @@
+/** Decides which matches of a trace are steps, when several entities can share the traced value. */
+import type { TraceGap, TraceStep } from './traceValue.ts';
+import type { Relation } from './valueMatcher.ts';
+
+export interface TraceMatch extends Pick<TraceStep, 'record' | 'matchedIn'> {
+  readonly relation: Relation;
+}
+
+/** Per topic and relation. The events of customer 13 must not use up the limit of a trace of order 13. */
+const maxUncertainMatches = 100;
+
+export class MatchRelations {
+  readonly #originTopic: string | undefined;
+  readonly #countsByTopic = new Map<string, { possible: number; other: number }>();
+  /** The origin's messages can contradict the name of their topic, as if `orders` is keyed by customer. */
+  #isEntityWrong = false;
+
+  /** @param originTopic set if the origin is the key or `id` of this topic's messages */
+  constructor(originTopic: string | undefined) {
+    this.#originTopic = originTopic;
+  }
+
+  /** The possibly unrelated steps that `add` has rejected. */
+  get gaps(): readonly TraceGap[] {
+    const countExcess = (count: number): number => Math.max(0, count - maxUncertainMatches);
+    return [...this.#countsByTopic].flatMap(([topic, { possible, other }]): readonly TraceGap[] => {
+      const messages = countExcess(possible) + (this.#isEntityWrong ? countExcess(other) : 0);
+      return messages > 0 ? [{ topic, reason: 'tooManyUnrelated', messages }] : [];
+    });
+  }
+
+  /** Counts a match, and returns false if its topic has too many uncertain ones. */
+  add(topic: string, relation: Relation): boolean {
+    if (relation === 'same') return true;
+    if (topic === this.#originTopic) {
+      if (relation === 'other') this.#isEntityWrong = true;
+      return true;
+    }
+    const counts = this.#countsByTopic.get(topic) ?? { possible: 0, other: 0 };
+    this.#countsByTopic.set(topic, counts);
+    counts[relation] += 1;
+    return counts[relation] <= maxUncertainMatches;
+  }
+
+  /** Omits the matches that belong to another entity. */
+  toSteps(matches: readonly TraceMatch[]): readonly TraceStep[] {
+    return matches
+      .filter(({ relation }) => relation !== 'other' || this.#isEntityWrong)
+      .map(({ record, matchedIn, relation }) => ({
+        record,
+        matchedIn,
+        isPossiblyUnrelated: relation !== 'same' && record.topic !== this.#originTopic,
+      }));
+  }
+}
