@@ -86,11 +86,20 @@ for (const place of ['in memory', 'on disk'] as const) {
         if (remedy === 'commit') member.commit(getEndOffset());
         else if (remedy === 'leave') member.leave();
         else cluster.configure('load', remedy, String(4 * mebibyte));
-        cluster.test.advance(remedy === 'retention.bytes' ? 300_000 : 100);
+        cluster.test.advance(100);
         const value = 'x'.repeat(500_000);
         for (let count = 0; count < 10; count++)
           assertError(cluster.test.produce(1, 'load', [value])?.errorCode, 'NONE');
       });
+
+    it('does not stop a load test on a topic with retention.bytes, before the next retention check', () => {
+      cluster.configure('load', 'retention.bytes', String(8 * mebibyte));
+      join(cluster, 'archive').commit(0);
+      const startMs = cluster.test.now;
+      assert.equal(cluster.write('load', 48), undefined);
+      assert.ok(cluster.test.now - startMs < 5_000);
+      assert.ok(cluster.log('load').sizeBytes >= 8 * mebibyte);
+    });
 
     it('delays a producer until its next commit, and no other topic loses messages', () => {
       const { test } = cluster;

@@ -1,12 +1,14 @@
 /**
  * Finds the messages that running groups still need, so that a limit does not delete them. A group needs a
- * partition from its committed offset, or from its fetch offset if it has no commit there.
+ * partition from its committed offset, or from its fetch offset if it has no commit there. It needs no message
+ * beyond the topic's retention.
  */
 import { addTo } from '../../base/multimap.ts';
 import type { Broker } from './broker.ts';
 import type { FetchPosition } from './fetch/consumerFetches.ts';
 import { offsetsTopicName } from './group/coordinatorPartition.ts';
 import type { GroupSnapshot } from './group/groupSnapshot.ts';
+import { countExpiredSegments } from './log/retention.ts';
 import type { Partition } from './replica/partition.ts';
 import type { MeasuredTopic } from './storedTopics.ts';
 
@@ -30,7 +32,24 @@ interface Reader {
 export function findGroupPositions(
   brokers: readonly Broker[],
   topics: readonly MeasuredTopic[],
+  now: number,
 ): GroupPositions {
+  const positions = findSlowestGroups(brokers, topics);
+  for (const [leader, { groupId, offset }] of positions)
+    positions.set(leader, { groupId, offset: Math.max(offset, findRetainedOffset(leader, now)) });
+  return positions;
+}
+
+/** Retention runs only every five minutes, and a producer can fill the cluster in less time. */
+function findRetainedOffset({ log, highWatermark }: Partition, now: number): number {
+  const expiredCount = countExpiredSegments(log.segments, log.configs, now, highWatermark);
+  return log.segments[expiredCount - 1]?.nextOffset ?? 0;
+}
+
+function findSlowestGroups(
+  brokers: readonly Broker[],
+  topics: readonly MeasuredTopic[],
+): Map<Partition, GroupPosition> {
   const positions = new Map<Partition, GroupPosition>();
   const groups = listRunningGroups(brokers, topics);
   if (groups === undefined) {

@@ -318,7 +318,7 @@ export class MemoryLimit {
     return findEvictionOrder(topics, {
       limitBytes: this.#limitBytes,
       arrivals: this.#arrivals,
-      positions: findGroupPositions(this.#options.topics.runningBrokers, topics),
+      positions: findGroupPositions(this.#options.topics.runningBrokers, topics, now),
       awaitsGroups: !this.#groupWait.hasExpired(now),
     });
   }
@@ -392,7 +392,7 @@ export class MemoryLimit {
     const topics = this.#measure();
     const topic = topics.find(({ id }) => id === topicId);
     if (topic === undefined) return;
-    const positions = findGroupPositions(this.#options.topics.runningBrokers, topics);
+    const positions = findGroupPositions(this.#options.topics.runningBrokers, topics, now);
     this.#growthGroups.set(topicId, findLaggingGroup(topic, positions));
     this.#evictor.evictWhile(
       listEvictionCandidates(topic, this.#arrivals, positions),

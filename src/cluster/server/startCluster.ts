@@ -2,8 +2,10 @@
  * Starts a cluster from `ServerOptions`: builds the broker configs, starts the server and creates the initial
  * topics. Used by the worker and the command line.
  */
+
 import { hostname, platform } from 'node:os';
 import { crashAdvice } from '../../base/crashAdvice.ts';
+import { getLimitMebibytes } from '../../base/messageLimit.ts';
 import type { ServerOptions } from './control.ts';
 import { getMinIds, isRecentRecovery } from './crashRecovery.ts';
 import { loopbackHost } from './network/loopback.ts';
@@ -32,8 +34,6 @@ export const developmentConfigs: Readonly<Record<string, string>> = {
   'metadata.log.segment.bytes': String(512 * 1024),
   'metadata.max.retention.bytes': String(2 * 1024 * 1024),
 };
-
-import { getLimitMebibytes } from '../../base/messageLimit.ts';
 
 const mebibyte = 1024 * 1024;
 const standardAuthorizer = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
