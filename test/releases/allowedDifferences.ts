@@ -61,6 +61,13 @@ export const allowedDifferences: readonly AllowedDifference[] = [
     today: '["Fetch disconnect 1"]\n',
   },
   {
+    use: 'fill a topic with unlimited retention',
+    command: 'eddy publish loans > /dev/null',
+    changelog: 'instead of trimming a topic with `retention.ms=-1`',
+    today: '[exit 3]\n',
+    advice: /retention\.bytes/,
+  },
+  {
     use: 'output of init, apply and run',
     command: String.raw`init | mask_text '^  ! \w+: \K.*'`,
     changelog: '`eddy init` recommends',

@@ -96,8 +96,12 @@ start --no-file --topic loans:1
 eddy fault stop 1 > /dev/null
 eddy topics | cut -f 1
 
-## report a trimmed topic
+## fill a topic with unlimited retention
 start_empty --memory-limit 16
+perl -e 'print "x" x 10_000, "\n" for 1..3000' | eddy publish loans > /dev/null
+
+## report a trimmed topic
+start_empty --memory-limit 16 --set log.retention.ms=604800000
 perl -e 'print "x" x 10_000, "\n" for 1..3000' | eddy publish loans
 eddy status --format json | jq -c '.memory.trimmedTopics[] | .droppedBytes |= type'
 eddy doctor --format json
