@@ -56,8 +56,9 @@ export class LimitedCluster {
     topic: string,
     configs: Record<string, string> = {},
     replicas: [number, ...number[]] = [1, 2, 3],
+    partitionCount = 1,
   ): void {
-    this.test.createTopic(topic, [replicas], configs);
+    this.test.createTopic(topic, Array(partitionCount).fill(replicas), configs);
     this.#leaderIds.set(topic, replicas[0]);
   }
 

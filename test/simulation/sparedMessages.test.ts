@@ -49,8 +49,8 @@ function join({ test }: LimitedCluster, groupId: string) {
     coordinator,
     fetch: (offset: number) => fetcher.request(fetchApi, fetchBody('load', offset), 12),
     leave: () => client.request(leaveGroupApi, { groupId, memberId, members: [] }, 2),
-    commit(committedOffset: number): void {
-      const partitions = [{ partitionIndex: 0, committedOffset, committedMetadata: null }];
+    commit(committedOffset: number, partitionIndex = 0): void {
+      const partitions = [{ partitionIndex, committedOffset, committedMetadata: null }];
       const topics = [{ name: 'load', topicId: '', partitions }];
       const body = { groupId, memberId, generationIdOrMemberEpoch: generationId, topics };
       assertError(client.request(offsetCommitApi, body, 9).topics[0]?.partitions[0]?.errorCode, 'NONE');
@@ -133,6 +133,17 @@ for (const place of ['in memory', 'on disk'] as const) {
       const position = getEndOffset();
       assert.match(cluster.write('load', 32) ?? '', /running group tail/);
       assert.ok(getStartOffset() <= position);
+    });
+
+    it('keeps what it has fetched from a partition, if it has only committed another one', () => {
+      cluster.delete('load');
+      cluster.create('load', {}, [1, 2, 3], 2);
+      const member = join(cluster, 'archive');
+      member.commit(0, 1);
+      cluster.write('load', 8);
+      member.fetch(getEndOffset());
+      assert.match(cluster.write('load', 32) ?? '', /running group archive/);
+      assert.equal(getStartOffset(), 0);
     });
 
     it('is not taken for a faster group with the same client ID', () => {

@@ -1,7 +1,7 @@
 /**
  * Finds the messages that running groups still need, so that a limit does not delete them. A group needs a
- * partition from its committed offset, or from its fetch offset if it has no commit there. It needs no message
- * beyond the topic's retention.
+ * partition from its committed offset, or from its fetch offset if it has no commit in the topic. It needs no
+ * message beyond the topic's retention.
  */
 import { addTo } from '../../base/multimap.ts';
 import type { Broker } from './broker.ts';
@@ -24,6 +24,7 @@ export type GroupPositions = ReadonlyMap<Partition, GroupPosition>;
 /** A running group that reads a partition. */
 interface Reader {
   readonly group: GroupSnapshot;
+  /** Undefined if the group has no commit in the topic, and 0 if it has none in this partition. */
   committedOffset?: number;
   /** The client ID of the member that owns the partition. */
   clientId?: string;
@@ -100,20 +101,18 @@ function findReaders(
   );
   const readersByLeader = new Map<Partition, Reader[]>();
   for (const group of groups) {
+    const commitsByTopic = new Map<string, GroupSnapshot['offsets'][number][]>();
+    for (const commit of group.offsets) addTo(commitsByTopic, commit.topic, commit);
     const readers = new Map<Partition | undefined, Reader>();
-    for (const leader of [...listTopics(group)].flatMap((name) => [
-      ...(leadersByTopic.get(name)?.values() ?? []),
-    ])) {
-      const reader = { group };
-      readers.set(leader, reader);
-      addTo(readersByLeader, leader, reader);
-    }
-    for (const { topic, partition, offset } of group.offsets) {
-      const leader = leadersByTopic.get(topic)?.get(partition);
-      const reader = readers.get(leader);
-      // A consumer cannot continue at a deleted offset.
-      if (reader !== undefined && offset >= (leader?.log.logStartOffset ?? 0))
-        reader.committedOffset = offset;
+    for (const topic of listTopics(group)) {
+      const leaders = leadersByTopic.get(topic) ?? new Map<number, Partition>();
+      const commits = indexUsableCommits(commitsByTopic.get(topic) ?? [], leaders);
+      for (const leader of leaders.values()) {
+        const reader: Reader = { group };
+        if (commits.size > 0) reader.committedOffset = commits.get(leader.index) ?? 0;
+        readers.set(leader, reader);
+        addTo(readersByLeader, leader, reader);
+      }
     }
     for (const { clientId, assignment } of group.members) {
       for (const { topic, partition } of assignment) {
@@ -123,6 +122,17 @@ function findReaders(
     }
   }
   return readersByLeader;
+}
+
+/** Returns the offsets by partition, except for deleted ones, at which a consumer cannot continue. */
+function indexUsableCommits(
+  commits: GroupSnapshot['offsets'],
+  leaders: ReadonlyMap<number, Partition>,
+): ReadonlyMap<number, number> {
+  const offsets = new Map<number, number>();
+  for (const { partition, offset } of commits)
+    if (offset >= (leaders.get(partition)?.log.logStartOffset ?? 0)) offsets.set(partition, offset);
+  return offsets;
 }
 
 function listTopics({ members, offsets, state }: GroupSnapshot): ReadonlySet<string> {
