@@ -99,8 +99,8 @@ describe('commands for the embedded cluster', function () {
     await pickLabel(page, 'payments');
     await pickLabel(page, 'Earliest');
     const preview = page.locator('.quick-input-list .monaco-list-row');
-    await preview.filter({ hasText: /Partition 0.*8 → 0\s+-8/ }).waitFor();
-    await preview.filter({ hasText: /Partition 1.*none → 0\s+lag 0/ }).waitFor();
+    await preview.filter({ hasText: /Partition 0.*8 → 0 · -8/ }).waitFor();
+    await preview.filter({ hasText: /Partition 1.*none → 0 · lag 0/ }).waitFor();
     await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
     await waitForEqual(readOffsets, ['orders-0: 3', 'payments-0: 0', 'payments-1: 0']);
   });
