@@ -1,12 +1,10 @@
 /** Lists the evidence for whether the consumers of a group are running. */
 import type { ClientProcess } from '../connections/clientProcess.ts';
-import { toPrefixedMemberId } from '../toPrefixedMemberId.ts';
 import type { Departure } from './memberIndex.ts';
 import type { ProgressModel } from './progressModel.ts';
 
 /** A current or former member of the group. */
 export interface MemberContact {
-  /** The ID with the prefix of `toPrefixedMemberId`. */
   readonly memberId: string;
   readonly clientId: string;
   readonly process?: ClientProcess | undefined;
@@ -29,9 +27,8 @@ export function listMemberContacts(
   now: number,
 ): readonly MemberContact[] {
   return Array.from(members.listMembers(groupId), (member): MemberContact => {
-    const { client, connection, departure, firstSeenAt, activeAt } = member;
+    const { memberId, client, connection, departure, firstSeenAt, activeAt } = member;
     const { clientId } = client;
-    const memberId = toPrefixedMemberId(member.memberId, clientId);
     const process = connections.findMemberProcess(memberId);
     const contact = { memberId, clientId, process, firstSeenAt, lastSeenAt: activeAt };
     const hasExited = process !== undefined && connections.isRunning(process) === false;

@@ -8,7 +8,6 @@ import { rejoinTimeoutMs } from '../../../base/closureIndex.ts';
 import { isPracticeClientId } from '../../../base/practiceClientId.ts';
 import type { GroupMembers } from '../../broker/group/shard.ts';
 import type { MemberContact } from '../../diagnosis/progress/listMemberContacts.ts';
-import { toPrefixedMemberId } from '../../diagnosis/toPrefixedMemberId.ts';
 import type { StoppedMembers } from '../control.ts';
 
 /**
@@ -21,12 +20,12 @@ export function judgeStoppedMembers(
   contacts: readonly MemberContact[],
   getElapsedMs: (at: number) => number,
 ): StoppedMembers {
-  const current = indexMembers(group?.current);
-  const loaded = indexMembers(group?.loaded);
+  const current = group?.current ?? new Map<string, string>();
+  const loaded = group?.loaded ?? new Map<string, string>();
   const loadedAt = group?.loadedAt ?? 0;
   const seenIds = new Set(contacts.map(({ memberId }) => memberId));
   const restored: MemberContact[] = [];
-  for (const [memberId, { clientId }] of loaded) {
+  for (const [memberId, clientId] of loaded) {
     // The requests of a share group's members are not observed, so only a former one can be lost.
     if (seenIds.has(memberId) || (group?.kind === 'share' && current.has(memberId))) continue;
     restored.push({ memberId, clientId, state: 'interrupted', firstSeenAt: 0, lastSeenAt: loadedAt });
@@ -37,27 +36,17 @@ export function judgeStoppedMembers(
   let rejoinWaitMs = 0;
   for (const contact of [...restored, ...contacts]) {
     const { memberId, clientId, state, lastSeenAt } = contact;
-    const member = current.get(memberId);
-    if (member !== undefined && (state === 'connected' || state === 'closing')) continue;
-    if (member === undefined && (state === 'closing' || isPracticeClientId(clientId))) continue;
+    const isMember = current.has(memberId);
+    if (isMember && (state === 'connected' || state === 'closing')) continue;
+    if (!isMember && (state === 'closing' || isPracticeClientId(clientId))) continue;
     // A client cannot rejoin while its group has no coordinator.
     const since = loaded.has(memberId) ? Math.max(lastSeenAt, loadedAt) : lastSeenAt;
     const waitMs = state === 'stopped' ? 0 : rejoinTimeoutMs - getElapsedMs(since);
     const isLost = waitMs > 0 && !takeSuccessor(successors, contact, loaded);
     if (isLost) rejoinWaitMs = Math.max(rejoinWaitMs, waitMs);
-    if (member !== undefined) (isLost ? lostIds : memberIds).push(member.memberId);
+    if (isMember) (isLost ? lostIds : memberIds).push(memberId);
   }
   return { memberIds, lostIds, rejoinWaitMs };
-}
-
-/** The keys are the IDs of the contacts. */
-function indexMembers(clientIds: ReadonlyMap<string, string> = new Map()) {
-  return new Map(
-    [...clientIds].map(([memberId, clientId]) => [
-      toPrefixedMemberId(memberId, clientId),
-      { memberId, clientId },
-    ]),
-  );
 }
 
 /**

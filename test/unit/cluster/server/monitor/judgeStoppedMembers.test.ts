@@ -97,6 +97,15 @@ describe('judgeStoppedMembers', () => {
     assert.deepEqual(judge(106, []), [[], [], 0]);
   });
 
+  it('does not wait for a member of the consumer protocol that Eddy has removed with a heartbeat', () => {
+    const memberId = 'Zq3x';
+    disconnect(connect(memberId, 101), 102, false);
+    const client = { connectionId: ++connectionCount, clientId: 'eddy', family: 'kafkajs' } as const;
+    for (const type of ['memberActive', 'leaveSent'] as const)
+      observe({ type, client, groupId, memberId, at: 110_000 });
+    assert.deepEqual(judge(111, [], { kind: 'consumer', loaded: toMap([memberId]) }), [[], [], 0]);
+  });
+
   it('lets each new member ID account for one lost consumer', () => {
     for (const memberId of ['app-1', 'app-2']) disconnect(connect(memberId, 95), 97, true);
     const loaded = toMap(['app-1', 'app-2']);
