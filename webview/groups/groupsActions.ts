@@ -79,7 +79,8 @@ function handleMessage(message: DashboardUpdate): void {
 /** Watches the group's other topics if the selected one does not exist. */
 function releaseDeletedTopic(): void {
   const { group, topic } = watched.watch.value;
-  if (topic === '' || watched.failure.value !== undefined) return;
+  // The topic of a link can be newer than the page's list, like its group.
+  if (topic === '' || group === watched.awaitedGroup.value || watched.failure.value !== undefined) return;
   if (!frame.cluster.value.topics.some(({ name }) => name === topic))
     watched.watchGroup({ group, topic: '' });
 }
