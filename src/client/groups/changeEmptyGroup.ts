@@ -88,6 +88,7 @@ export async function changeEmptyGroup<Outcome>(
       } catch (error) {
         if (isGroupInUse(error)) return false;
         if (!toKafkaError(error).retriable) throw error;
+        coordinator.markUnavailable();
         lastError = error;
       }
       return outcome !== undefined;
@@ -103,17 +104,24 @@ export function isGroupInUse(error: unknown): boolean {
   return membershipErrors.has(toKafkaError(error).name);
 }
 
-/** Another Kafka does not report why a member has disappeared. A new coordinator is the only sign. */
+/** Another Kafka does not report why a member has disappeared. A failed coordinator is the only sign. */
 class CoordinatorWatch {
   #previous: GroupDetail | undefined;
+  #wasUnavailable = false;
   #waitUntilMs = 0;
+
+  /** A single broker is the coordinator again after its restart. */
+  markUnavailable(): void {
+    this.#wasUnavailable = true;
+  }
 
   /** Returns the time in which the members of a previous coordinator may still rejoin. */
   update(group: GroupDetail): number {
-    const previous = this.#previous;
+    const { members, coordinator } = this.#previous ?? group;
+    const hasFailed = this.#wasUnavailable || coordinator !== group.coordinator;
+    if (hasFailed && members.length > 0) this.#waitUntilMs = Date.now() + rejoinTimeoutMs;
     this.#previous = group;
-    if (previous !== undefined && previous.members.length > 0 && previous.coordinator !== group.coordinator)
-      this.#waitUntilMs = Date.now() + rejoinTimeoutMs;
+    this.#wasUnavailable = false;
     return Math.max(0, this.#waitUntilMs - Date.now());
   }
 }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { KafkaError } from '../../../../src/client/errors.ts';
+import { KafkaError, localError } from '../../../../src/client/errors.ts';
 import type { GroupWait, GroupWaitOptions } from '../../../../src/client/groups/changeEmptyGroup.ts';
 import { skipMessage } from '../../../../src/client/groups/skipMessage.ts';
 import { FakeGroupService, topic } from './fakeGroupService.ts';
@@ -35,6 +35,21 @@ describe('skipMessage', () => {
       if (rejoinSeconds > 0) controller.abort();
       service.coordinator = 2;
       stopConsumer();
+    };
+    assert.deepEqual(await skip({ onWaiting, signal: controller.signal }), ['cancelled', 2]);
+  });
+
+  it('keeps waiting if the members of another Kafka disappear while their coordinator restarts', async () => {
+    const controller = new AbortController();
+    const describeGroup = service.describeGroup.bind(service);
+    service.describeGroup = async () => {
+      if (service.describes !== 1) return await describeGroup();
+      service.describes++;
+      stopConsumer();
+      throw localError('NETWORK', 'The connection was refused.');
+    };
+    const onWaiting = ({ rejoinSeconds }: GroupWait): void => {
+      if (rejoinSeconds > 0) controller.abort();
     };
     assert.deepEqual(await skip({ onWaiting, signal: controller.signal }), ['cancelled', 2]);
   });
