@@ -57,6 +57,13 @@ describe('a command without a running cluster', () => {
     assert.deepEqual(options, { modal: true });
   });
 
+  it('continues on the cluster that the dialog has started', async () => {
+    const connection = { service: {} };
+    const local = { connection: undefined, start: async () => void Object.assign(local, { connection }) };
+    window.showInformationMessage = async () => 'Start Cluster';
+    assert.equal((await openWith(local).pin().connect())?.service, connection.service);
+  });
+
   it('is connecting while the local cluster starts', () => {
     assert.equal(openWith({ connection: undefined, status: { kind: 'starting' } }).isConnecting, true);
   });
