@@ -119,7 +119,7 @@ export function parseResetTime(text: string, now: number, l10n: FormattingLocali
   return time === undefined ? undefined : Math.max(0, time);
 }
 
-export function describeTime(time: number, now: number, l10n: FormattingLocalizer): string {
+function describeTime(time: number, now: number, l10n: FormattingLocalizer): string {
   const text = l10n.zonedDateTime(time);
   if (time > now) return l10n.t('{0} is in the future. All earlier messages are skipped.', text);
   return l10n.t('Start at the first message since {0}', text);

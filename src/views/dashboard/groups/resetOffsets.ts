@@ -13,7 +13,7 @@ import {
 } from '../../../client/groups/resetOffsets.ts';
 import type { HostDialogs, PickItem, PromptOptions } from '../host/dashboardHost.ts';
 import { type GroupTarget, pickGroupTopic } from './groupTarget.ts';
-import { describeTime, promptForResetTarget } from './promptForResetTarget.ts';
+import { promptForResetTarget } from './promptForResetTarget.ts';
 import { listPartitionItems, listTopicItems, PreviewSelection } from './resetPreview.ts';
 import { executeWhenEmpty } from './withGroupWait.ts';
 
@@ -72,11 +72,12 @@ async function previewAndReset(
   const items = selection.restore(
     topic === allTopics ? listTopicItems(plan.summaries, l10n) : listPartitionItems(plan, l10n),
   );
-  let note = plan.describeWarning(l10n);
-  if (target.kind === 'time') note ??= describeTime(target.timestamp, Date.now(), l10n);
+  const titleNotes = [plan.describeWarning(l10n), ...gaps];
+  if (target.kind === 'time')
+    titleNotes.unshift(l10n.t('Start at the first message since {0}', l10n.zonedDateTime(target.timestamp)));
   const selected = await host.pickMany(items, {
     // VS Code wraps a long title, but cuts off a placeholder.
-    title: [prompt.title, plan.cluster, note, ...gaps].filter(Boolean).join(' · '),
+    title: [prompt.title, plan.cluster, ...titleNotes].filter(Boolean).join(' · '),
     placeholder: [...omissions, prompt.placeholder].join(' '),
   });
   if (selected === undefined) return undefined;

@@ -15,8 +15,12 @@ const group = 'billing';
 const at = (topic: string, partition: number, offset = 1) => ({ topic, partition, offset });
 
 /** Records the title and the rows of each preview. `review` runs before the user responds. */
-function createHost(inputs: readonly UserInput[], review: (count: number) => unknown = () => {}) {
-  const host = new ScriptedHost('All topics', ...inputs);
+function createHost(
+  inputs: readonly UserInput[],
+  review: (count: number) => unknown = () => {},
+  topicChoice = ['All topics'],
+) {
+  const host = new ScriptedHost(...topicChoice, ...inputs);
   const previews: { readonly title: string; readonly rows: readonly string[] }[] = [];
   const pickMany = host.pickMany.bind(host);
   (host as HostDialogs).pickMany = async (entries, { title = '' }) => {
@@ -85,6 +89,14 @@ describe('Reset Offsets in all topics', () => {
     const [quiet = '', ...others] = previews[0]?.rows ?? [];
     assert.match(quiet, /^refunds \| lag 0 \| Messages skipped: up to 1\. There is no message since/);
     assert.deepEqual(others, ['audit | no change · lag 0 | ', 'orders | replays up to 2 · lag up to 6 | ']);
+  });
+
+  it('names the time and its zone next to the warning for one topic', async () => {
+    const { service, target } = await start();
+    await service.admin.alterGroupOffsets(group, [at('refunds', 0)]);
+    const { host, previews } = createHost(['1 hour ago'], undefined, []);
+    await resetOffsets(host, { ...target, topic: 'refunds' });
+    assert.match(previews[0]?.title ?? '', /first message since [\d-]+ [\d:]+ \S+ · There is no message/);
   });
 
   it('does not count deleted messages as skipped', async () => {
