@@ -12,12 +12,11 @@ import { closeSync, openSync, readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { errorCode } from './errors.ts';
 import { getProcessState } from './processState.ts';
-import { readFile, stat } from './retryingFs.ts';
+import { readFile } from './retryingFs.ts';
 
 export interface LockHolder {
   readonly path: string;
   readonly text: string;
-  readonly modifiedMs: number;
   readonly pid: number;
   /** The host name, if the holder ran on another machine or in another container. */
   readonly otherHost: string | undefined;
@@ -46,12 +45,11 @@ export function formatCurrentProcess(): string {
 export async function readLockHolder(path: string): Promise<LockHolder | undefined> {
   try {
     const text = await readFile(path, 'utf8');
-    const { mtimeMs: modifiedMs } = await stat(path);
     const [, pid, host = unknownField, stamp = unknownField] = /^(\d+) (\S+) (.+)$/.exec(text) ?? [];
     if (pid === undefined) return undefined;
     const otherHost = host === unknownField || host === getHostName() ? undefined : host;
     const knownStamp = stamp === unknownField ? undefined : stamp;
-    return { path, text, modifiedMs, pid: Number(pid), otherHost, stamp: knownStamp };
+    return { path, text, pid: Number(pid), otherHost, stamp: knownStamp };
   } catch (error) {
     if (errorCode(error) === 'ENOENT') return undefined;
     throw error;

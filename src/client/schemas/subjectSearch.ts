@@ -3,6 +3,7 @@
  * name. It does not depend on VS Code.
  */
 import { basename, relative } from 'node:path';
+import { isPattern } from '../../base/wildcard.ts';
 import { SchemaError, type SchemaSource } from '../../formats/schema/schema.ts';
 import { RegistryError, type RegistryService } from './registryService.ts';
 import type { TopicChoices } from './topicChoices.ts';
@@ -16,7 +17,7 @@ export function chosenSubjects({ choices }: TopicChoices, path: string): readonl
   if (matching.length === 0) return undefined;
   return matching.flatMap(
     ({ subject, topic, side, format }) =>
-      subject ?? (topic.includes('*') || format !== undefined ? [] : `${topic}-${side}`),
+      subject ?? (isPattern(topic) || format !== undefined ? [] : `${topic}-${side}`),
   );
 }
 

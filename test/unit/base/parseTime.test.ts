@@ -216,6 +216,7 @@ describe('the year 0001', () => {
     assert.equal(parseOption(parseReadPosition, '0001-01-01 00:00Z'), -62_135_596_800_000);
     for (const text of ['0001/01/01 00:00 GMT', '1 Jan 0001 00:00 +1000'])
       assert.equal(parseOption(parseReadPosition, text), undefined, text);
+    assert.equal(callTimestamp('"Jan 1 0001 00:00:00 GMT"'), undefined);
   });
 });
 

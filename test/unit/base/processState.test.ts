@@ -4,7 +4,7 @@ import { isRunningLocally, type LockHolder } from '../../../src/base/lockHolder.
 import { isOwnProcess } from '../../../src/base/processState.ts';
 
 const pid = process.pid + 1;
-const holder: LockHolder = { path: '', text: '', modifiedMs: 0, pid, otherHost: undefined, stamp: undefined };
+const holder: LockHolder = { path: '', text: '', pid, otherHost: undefined, stamp: undefined };
 
 function failSignal(code: string): void {
   mock.method(process, 'kill', () => {

@@ -1,5 +1,6 @@
 /** Measures the free disk space, so that a cluster neither starts on a full disk nor fills one. */
 
+import { formatSize } from '../../../base/formatSize.ts';
 import { defaultDiskLimitMebibytes } from '../../../base/messageLimit.ts';
 import { readFreeBytes } from '../../../base/readFreeBytes.ts';
 import { requireRoom } from '../../../base/requireRoom.ts';
@@ -24,7 +25,7 @@ export function requireDiskSpace(
   const requiredBytes = minFreeBytes + pendingBytes;
   const availableBytes = getFreeBytes(directory);
   if (availableBytes >= requiredBytes) return;
-  const reason = `The disk has ${toMebibytes(availableBytes)} MB free, and the cluster needs ${toMebibytes(requiredBytes)} MB to start.`;
+  const reason = `The disk has ${formatSize(availableBytes)} free, and the cluster needs ${formatSize(requiredBytes)} to start.`;
   throw StorageError.withReason(directory, 'ENOSPC', reason);
 }
 
@@ -49,8 +50,4 @@ export function toDiskBudgetOptions({ directory, limitMebibytes }: StorageOption
       }
     },
   };
-}
-
-function toMebibytes(bytes: number): number {
-  return Math.ceil(bytes / mebibyte);
 }

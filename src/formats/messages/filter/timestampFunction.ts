@@ -6,6 +6,8 @@ import { parseExistingDate, parseTime } from '../../../base/parseTime.ts';
 import { expandCompactTime, findTimeProblem } from '../../../base/pastedTime.ts';
 
 const invalidDateMessage = 'timestamp() requires a date such as 2026-11-22 or 2026-11-22 14:05';
+/** The library reads the year 0001 as 2001. Offsets and fractions of a second do not match. */
+const earlyYearPattern = /(?<![\d+]|:\d\d\.)00(?!00)\d\d(?!\d)/;
 
 /**
  * Returns the function for one call in an expression. It caches its last result, because the argument is
@@ -48,7 +50,8 @@ function checkLibraryArgument(text: string): void {
   // Failures are counted by their message, so it must not contain each record's number.
   const problem = /^\d+$/.test(text) ? undefined : findTimeProblem(text);
   if (problem !== undefined) throw new Error(problem(englishLocalizer));
-  if (parseExistingDate(text) === undefined) throw new Error(invalidDateMessage);
+  if (earlyYearPattern.test(text) || parseExistingDate(text) === undefined)
+    throw new Error(invalidDateMessage);
 }
 
 /** Returns the call that converts an operand to a timestamp, or undefined if its value is not a time. */

@@ -9,7 +9,7 @@ const skipReasonLabels: Readonly<Record<Exclude<SkipReason, 'incomplete'>, strin
   binary: 'binary',
   failed: 'could not be parsed',
   generated: 'minified, bundled or compiled',
-  large: 'too large (limit: 2 MB, or 512 kB for YAML and JSON)',
+  large: 'too large (limit: 2 MiB, or 512 KiB for YAML and JSON)',
   unreadable: 'unreadable',
   vendored: 'third-party code',
 };

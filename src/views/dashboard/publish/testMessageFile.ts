@@ -113,7 +113,7 @@ export class TestMessageFile {
     const block = writeProducerText(withRelativeSchemas(message, this.#folder), label);
     const [saved] = listMessages(block, message.topic);
     if (saved === undefined)
-      throw new Error(l10n.t('It must be smaller than 64 KB, and must not use variables.'));
+      throw new Error(l10n.t('It must be smaller than 64 KiB, and must not use variables.'));
     return saved.text;
   }
 

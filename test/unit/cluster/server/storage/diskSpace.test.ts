@@ -10,7 +10,7 @@ describe('requireDiskSpace', () => {
     assert.throws(() => requireDiskSpace('/data', 4 * mebibyte, getFreeBytes), {
       name: 'StorageError',
       code: 'ENOSPC',
-      message: 'The disk has 3 MB free, and the cluster needs 20 MB to start. (/data)',
+      message: 'The disk has 3 MiB free, and the cluster needs 20 MiB to start. (/data)',
     });
   });
 

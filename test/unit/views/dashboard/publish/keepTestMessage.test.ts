@@ -190,7 +190,7 @@ describe('TestMessageActions', () => {
 
   it('rejects a message that cannot be a sample', async () => {
     assert.match(await keep({ ...order, tombstone: true }), /needs a topic and a value/);
-    assert.match(await keep({ ...order, value: 'x'.repeat(70_000) }), /64 KB/);
+    assert.match(await keep({ ...order, value: 'x'.repeat(70_000) }), /64 KiB/);
     assert.match(await keep({ ...order, valueFormat: 'unknown' }), /not saved.*unknown/);
     assert.equal(existsSync(getFile()), false);
   });
