@@ -12,7 +12,7 @@ export interface RunContext extends PublishContext {
   readonly brokers: BrokerControl | undefined;
   readonly variables: RunVariables;
   readonly signal: AbortSignal;
-  /** If set, it receives the warnings about publishing, `from` and types, and the results omit them. */
+  /** If set, it receives the warnings about publishing and `from`, and the results omit them. */
   onWarning?(text: string): void;
   /** Called before a block may create a topic or commit offsets. If it returns false, the run ends. */
   approveSideEffect?(effect: SideEffect): Promise<boolean>;

@@ -13,7 +13,7 @@ export interface FieldReference {
 export interface FieldReferences {
   /** The references with at least one field name. */
   readonly named: readonly FieldReference[];
-  /** The references whose presence is tested, with `has()` or with `"name" in headers`. */
+  /** The references whose presence is tested, with `has()` or with `"name" in PARENT`. */
   readonly guarded: readonly FieldReference[];
   /** The references that are compared or computed with a number. */
   readonly numeric: readonly FieldReference[];
@@ -34,9 +34,8 @@ export function findFieldReferences(expression: string): FieldReferences {
     const reference = resolve(node, scope) ?? resolveHeaderLookup(node, scope);
     // The parents of a path are visited too, so each name is the last step of one reference.
     if (node.op !== 'id' && typeof reference?.steps.at(-1) === 'string') named.push(reference);
-    if (node.op === 'in' && reference !== undefined) guarded.push(reference);
-    if (node.op === 'call' && Array.isArray(node.args) && node.args[0] === 'has')
-      guarded.push(...children.flatMap((child) => resolve(child, scope) ?? []));
+    const tested = resolvePresenceTest(node, scope);
+    if (tested !== undefined) guarded.push(tested);
     if (numericOperators.includes(node.op) && children.some(isNumber)) {
       numeric.push(...children.flatMap((child) => resolve(child, scope) ?? []));
     }
@@ -70,6 +69,13 @@ function resolveHeaderLookup(node: CelNode, scope: Scope): FieldReference | unde
   return reference?.root === 'headers' && reference.steps.length === 0
     ? append(reference, name ?? null)
     : undefined;
+}
+
+function resolvePresenceTest({ op, args }: CelNode, scope: Scope): FieldReference | undefined {
+  const [first, second] = childNodes(args);
+  if (first && op === 'call' && Array.isArray(args) && args[0] === 'has') return resolve(first, scope);
+  const name = stringLiteral(first);
+  return second && op === 'in' && name !== undefined ? append(resolve(second, scope), name) : undefined;
 }
 
 function append(parent: FieldReference | undefined, step: string | null): FieldReference | undefined {

@@ -98,7 +98,7 @@ export async function checkExpectation(
   return {
     state: matchCounter.isMet ? 'passed' : 'failed',
     text: matchCounter.report(topic, l10n),
-    warnings: matchCounter.describeWarnings(l10n, context.onWarning),
+    warnings: matchCounter.describeWarnings(l10n),
     messages: matchCounter.messages.map((record) => recordLines(record, l10n)),
   };
 }

@@ -155,22 +155,13 @@ export class MatchCounter {
     return this.#conditions.flatMap((condition) => explainMismatch(condition, record, l10n) ?? []);
   }
 
-  /**
-   * @param onAdvice If set, it receives the warnings about types and times, and the counts of binary and
-   * compressed messages. The result then omits them.
-   */
-  describeWarnings(l10n: Localizer, onAdvice?: (text: string) => void): readonly string[] {
+  describeWarnings(l10n: Localizer): readonly string[] {
     const warnings = [...this.#warningCollector.warnings];
     for (const warning of this.#typeMismatch?.warnings ?? []) {
       if (!warnings.some(({ part }) => part === warning.part)) warnings.push(warning);
     }
-    const texts = warnings.flatMap((warning) => {
+    const texts = warnings.map((warning) => {
       const problem = describeFilterWarning(warning, l10n);
-      const isAdvice = ['typeMismatch', 'timeAsText'].includes(warning.kind);
-      if (isAdvice && onAdvice !== undefined) {
-        onAdvice(problem);
-        return [];
-      }
       if (warning.kind !== 'binary' || warning.side === undefined) return problem;
       const { side, format } = warning;
       const advice =
@@ -190,9 +181,7 @@ export class MatchCounter {
         ),
       );
     }
-    if (onAdvice === undefined) return [...texts, ...notes];
-    for (const note of notes) onAdvice(note);
-    return texts;
+    return [...texts, ...notes];
   }
 
   /** True if no match is expected, but the conditions could not have found one. */

@@ -63,11 +63,4 @@ describe('an expectation among binary values', () => {
     );
     assert.match(warnings.join('\n'), /^Cannot filter by value.*$/);
   });
-
-  it('reports the warning as advice, which the command line prints on standard error', () => {
-    const advice: string[] = [];
-    const counter = countMatches('has(value.state) && value.state == "lost"', 0);
-    const warnings = counter.describeWarnings(englishLocalizer, (text) => advice.push(text));
-    assert.deepEqual({ warnings, advice }, { warnings: [], advice: [note] });
-  });
 });

@@ -77,18 +77,6 @@ describe('unquoted variables in a condition', () => {
 describe('MatchCounter with different types', () => {
   const refund = message({ id: 1001, code: '200', paid: true });
 
-  it('omits a type warning from the result if the caller prints it', () => {
-    const counter = countMatches('value.id != "1001"', 1, refund);
-    const printed: string[] = [];
-    assert.deepEqual(
-      counter.describeWarnings(englishLocalizer, (text) => printed.push(text)),
-      [],
-    );
-    assert.deepEqual(printed, [
-      'value.id is a number, but "1001" is a string. Did you mean value.id != 1001?',
-    ]);
-  });
-
   it('fails @expect-none if a message differs only in a type, even after one with the same type', () => {
     const counter = countMatches('value.id == "1001"', 0, message({ id: 'a' }), refund);
     assert.deepEqual([counter.isMet, counter.isDecided, counter.messages], [false, true, [refund]]);
@@ -297,6 +285,7 @@ describe('an expectation of no match', () => {
     'value.refund == 1',
     'has(value.errors) && value.errors == 1',
     'has(value.parcels.weight)',
+    '"errors" in value && value.errors == 1',
     '"traceId" in headers && headers.traceId == "t"',
   ]) {
     it(`passes for the absent or guarded field in ${condition}`, () => {
