@@ -230,6 +230,15 @@ function testWaitFor(): void {
     assert.equal((await mcp.call('wait_for', wait)).untrustedMessage.offset, 3);
   });
 
+  it('filters by the dates of Kafka Connect, and returns the stored envelope', async () => {
+    const envelope = { schema: { type: 'int32', name: 'org.apache.kafka.connect.data.Date' }, payload: 31 };
+    await send('replies', [{ value: JSON.stringify(envelope) }]);
+    const query = { topic: 'replies', filter: 'has(value.payload) && value.payload == "1970-02-01"' };
+    const { untrustedMessage } = await mcp.call('wait_for', { ...query, timeoutSeconds: 0 });
+    const { untrustedMessages } = await mcp.call('read', query);
+    assert.deepEqual([untrustedMessage.value, untrustedMessages[0].value], [envelope, envelope]);
+  });
+
   it('warns about different types, whether or not a message matches', async () => {
     await send('replies', [{ value: '{"code":200}' }]);
     for (const operator of ['==', '!=']) {

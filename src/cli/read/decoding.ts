@@ -116,6 +116,7 @@ function createTopicDecoding(
   const isRequested = (field: RecordField, format = ''): boolean =>
     override(field)?.format !== undefined && !shownOnlyOnTerminal.includes(format);
   const toOutput = (record: StoredRecord): StoredRecord => {
+    if (!isPrinted) return { ...record, decoded: undefined };
     if (showsGuesses || !hasFilter(query)) return record;
     return withoutGuesses(record, isRequested);
   };

@@ -18,9 +18,9 @@ export interface NamedFormat {
 
 /** Selects the formats that `auto` detects in each message, without a sample. */
 export interface DetectionOptions {
-  /** If true, `auto` includes `connect-json`. Set it only for display. Scripts expect the stored JSON. */
+  /** If true, `auto` includes `connect-json`. Its result cannot be published again. */
   readonly detectsConnectJson?: boolean | undefined;
-  /** The compressions that `auto` unpacks. Scripts that unpack values themselves expect the stored bytes. */
+  /** The compressions that `auto` unpacks. The default is gzip. */
   readonly compressions?: readonly PayloadCompression[] | undefined;
 }
 

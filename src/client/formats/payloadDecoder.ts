@@ -215,7 +215,7 @@ export class PayloadDecoder {
     const isExplained =
       isReadableText(payload) ||
       schemas.hasSchemaHeader(unwrapped, side) ||
-      (await this.#decodeWithSchema(unwrapped))?.json !== undefined;
+      mayHaveSchema(await this.#decodeWithSchema(unwrapped), payload);
     const formats = isExplained ? [] : listFittingFormats(payload, side === 'key');
     if (window === undefined) return formats;
     return [...formats.map((format) => `${window.kind}(${format})`), window.kind];
@@ -225,4 +225,9 @@ export class PayloadDecoder {
     if ('value' in result) return { json: result.value };
     return { reason: this.#options.l10n.t(result.problem.template, ...result.problem.values) };
   }
+}
+
+/** If the registry has failed, a guess of `long` could show a schema ID and its data as one number. */
+function mayHaveSchema(decoded: DecodedPayload | undefined, { length }: Uint8Array): boolean {
+  return decoded?.json !== undefined || (decoded?.isRegistryFailure === true && length === 8);
 }

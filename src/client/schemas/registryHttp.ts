@@ -22,8 +22,6 @@ export type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
 const mediaType = 'application/vnd.schemaregistry.v1+json';
 const timeoutSeconds = 15;
 const maxMebibytes = 32;
-/** The statuses that Confluent's client retries. */
-const retriableStatuses: ReadonlySet<number> = new Set([408, 429, 500, 502, 503, 504]);
 /** Together they outlast a rate limit per second, and end well before `getLookupTimeoutMs`. */
 const retryDelaysMs = [200, 400, 800];
 /** The profiles that have received a response, so their protocol and port are correct. */
@@ -43,10 +41,15 @@ export async function sendRegistryRequest(
 ): Promise<RegistryResponse> {
   for (const delayMs of isInBackground() ? [] : retryDelaysMs) {
     const response = await sendOnce(profile, method, path, body);
-    if (!retriableStatuses.has(response.status)) return response;
+    if (!isTemporaryFailure(response)) return response;
     await sleep(delayMs);
   }
   return await sendOnce(profile, method, path, body);
+}
+
+/** HTTP 501 means that the registry lacks the route. */
+function isTemporaryFailure({ status }: RegistryResponse): boolean {
+  return status === 408 || status === 429 || (status >= 500 && status !== 501);
 }
 
 async function sendOnce(
@@ -121,7 +124,7 @@ export function toRegistryError(url: string, response: RegistryResponse): Regist
         url,
       ),
     );
-  if (status >= 500 || retriableStatuses.has(status))
+  if (status >= 500 || isTemporaryFailure(response))
     return new RegistryError(
       'unreachable',
       withProxyAdvice(`${registry} is not available (HTTP ${status}). ${detail ?? 'Try again later.'}`, url),

@@ -96,6 +96,11 @@ export class SchemaCache {
     this.#now = options.now ?? monotonicNow;
   }
 
+  /** True while no requests are sent, because the registry was unreachable or has rejected the login. */
+  get isRegistryDown(): boolean {
+    return this.#now() < this.#backoffUntilMs;
+  }
+
   /**
    * @param subject the topic's subject, which selects the context of the ID
    * @param choice the topic's choice, whose folders are searched for the types of `Any`
@@ -221,7 +226,7 @@ export class SchemaCache {
   }
 
   #backoffFailure(): SchemaLookup | undefined {
-    return this.lastProblem !== undefined && this.#now() < this.#backoffUntilMs
+    return this.lastProblem !== undefined && this.isRegistryDown
       ? { reason: this.lastProblem, isRegistryFailure: true }
       : undefined;
   }

@@ -15,7 +15,7 @@ import type { ReceivedRecord } from '../../formats/messages/message.ts';
 import { isDeadLetterName, isRetryName } from '../../formats/naming/derivedTopics.ts';
 import { parseJson, printJson } from '../../formats/schema/exactJson.ts';
 import type { SchemaOrigin } from '../../formats/schema/origin.ts';
-import { SchemaError, type SchemaSource } from '../../formats/schema/schema.ts';
+import { type Schema, SchemaError, type SchemaSource } from '../../formats/schema/schema.ts';
 import { type RecordSide, readFrame, type SchemaFrame } from '../../formats/schema/wire.ts';
 import { extractFrameBody, type FrameBody, isProtobuf } from './frameBody.ts';
 import { type CacheOptions, type KnownSchema, SchemaCache, type SchemaLookup } from './schemaCache.ts';
@@ -164,10 +164,17 @@ export class SchemaDecoder {
       chosen && choice.frame === undefined && tryDecode(chosen, bytes, undefined, choice.message);
     if (unframed && unframed.decoded.json !== undefined) return unframed;
     if (choiceResult !== undefined && !written.decoded.isRegistryFailure) return choiceResult;
-    // Many keys are 8-byte integers. Their first byte is usually zero, so they can be mistaken for a schema
-    // ID prefix.
-    const isLong = side === 'key' && bytes.length === 8 && frame.body !== bytes && chosen === undefined;
-    return isLong ? undefined : (decodePlainJson(frame) ?? written);
+    if (side === 'key' && chosen === undefined && this.#hasLongKey(record, frame)) return undefined;
+    return decodePlainJson(frame) ?? written;
+  }
+
+  /**
+   * Many keys are 8-byte integers. Their first byte is usually zero, so they can be mistaken for a schema ID
+   * prefix. While the registry is down, the key of a value with a schema ID is as likely to have one too.
+   */
+  #hasLongKey(record: RecordData, keyFrame: SchemaFrame): boolean {
+    if (record.key?.length !== 8 || keyFrame.body === record.key) return false;
+    return !this.cache.isRegistryDown || this.#readFrame(record, 'value') === undefined;
   }
 
   /** Uses the alternative of an Apicurio ID only if it is the one schema that fits the bytes. */
@@ -237,11 +244,16 @@ function mayBeCopied({ topic, headers }: RecordData, { subjects }: KnownSchema):
 }
 
 /** A Protobuf file without a chosen message stands for all its messages, whose order can change. */
-function isSameType({ decoded }: DecodeAttempt, chosen: SchemaLookup, { message }: SchemaChoice): boolean {
-  if ('reason' in chosen || chosen.schema.kind !== decoded.schema?.kind) return false;
-  const { name } = decoded.schema;
-  if (!isProtobuf(chosen.schema)) return chosen.schema.name === name;
-  return message === undefined ? chosen.schema.messages.includes(name ?? '') : message === name;
+function isSameType({ body }: DecodeAttempt, chosen: SchemaLookup, { message }: SchemaChoice): boolean {
+  if ('reason' in chosen || chosen.schema.kind !== body?.schema.kind) return false;
+  const writerNames = listNames(body.schema);
+  if (!isProtobuf(chosen.schema)) return listNames(chosen.schema).some((name) => writerNames.includes(name));
+  const chosenNames = message === undefined ? chosen.schema.messages : [message];
+  return chosenNames.some((name) => writerNames.includes(name));
+}
+
+function listNames({ name = '', aliases = [] }: Schema): readonly string[] {
+  return [name, ...aliases];
 }
 
 function tryDecode(

@@ -15,6 +15,8 @@ export interface Schema {
   readonly kind: SchemaKind;
   /** The full name, such as `shop.Order`, if the schema has one. */
   readonly name: string | undefined;
+  /** The earlier full names of an Avro type. */
+  readonly aliases?: readonly string[];
   /**
    * Decodes bytes to one line of JSON without losing precision.
    * @throws {SchemaError} If the bytes are truncated or belong to another schema.

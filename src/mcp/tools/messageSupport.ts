@@ -2,12 +2,14 @@
 
 import { englishLocalizer as l10n } from '../../base/localizer.ts';
 import { createTopicDecoder, fullDetection } from '../../client/formats/createTopicDecoder.ts';
+import { withoutGuesses } from '../../client/formats/withoutGuesses.ts';
 import { compressionChoices } from '../../client/produce/send/batchCompression.ts';
 import { partitionerChoices } from '../../client/produce/send/sendSettings.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { compileConditions } from '../../formats/messages/filter/conditions.ts';
 import { appendCorrection } from '../../formats/messages/filter/describeFilterWarning.ts';
 import { parseReadFormat } from '../../formats/messages/formats/readFormats.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
 import { z } from '../mcpLibraries.ts';
 
@@ -80,3 +82,8 @@ export const sendArguments = {
   partitioner: z.enum(partitionerChoices).optional().describe("Default auto, which follows the topic's keys"),
   compression: z.enum(compressionChoices).optional(),
 };
+
+/** The converted decimals and dates of Kafka Connect could not be edited and published. */
+export function withStoredEnvelope(record: StoredRecord): StoredRecord {
+  return withoutGuesses(record, (_, format) => format !== 'connect-json');
+}

@@ -1,10 +1,10 @@
 /** The `read` tool: returns one page of a topic's messages. */
 
+import { isPattern } from '../../base/wildcard.ts';
 import { explainRemoval } from '../../client/consume/findRemoval.ts';
 import { describeBlocked, planRead } from '../../client/consume/readPlan.ts';
 import { parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { BoundedRange } from '../../client/consume/readRanges.ts';
-import { withoutGuesses } from '../../client/formats/withoutGuesses.ts';
 import { MessageSelection } from '../../client/search/messageSelection.ts';
 import { type Page, readPage } from '../../client/search/readPage.ts';
 import { countOffsets } from '../../client/search/scanState.ts';
@@ -30,6 +30,7 @@ import {
   nameArgument,
   parseFilter,
   toArgumentNames,
+  withStoredEnvelope,
 } from './messageSupport.ts';
 
 /** Less than the limit of a result, so that the cursor accounts for every omitted message. */
@@ -64,7 +65,7 @@ export const readTool = defineTool({
     if (part !== undefined && input.partition === undefined) throw new Error('part requires partition.');
     const args = part === undefined ? input : { ...input, ...selectOffset(part.offset) };
     const { topic, filter, search, limit, partition, cursor } = args;
-    if (topic.includes('*')) throw new Error('topic must be one name. To search several topics, use trace.');
+    if (isPattern(topic)) throw new Error('topic must be one name. To search several topics, use trace.');
     const tests = compileTests(filter, search);
     const from = parseReadPosition(args.from ?? 'earliest', 'from', Date.now());
     const to = parseReadPosition(args.to ?? 'latest', 'to', Date.now());
@@ -125,11 +126,6 @@ function compileTests(filter: string | undefined, search = ''): readonly RecordT
   const compiled = compileFilter({ text: search, mode: 'text', matchCase: false });
   if ('test' in compiled && compiled.test !== undefined) tests.push(compiled.test);
   return tests;
-}
-
-/** The converted decimals and dates of Kafka Connect could not be edited and published. */
-function withStoredEnvelope(record: StoredRecord): StoredRecord {
-  return withoutGuesses(record, (_, format) => format !== 'connect-json');
 }
 
 function describeNoMatch({ scannedCount, remaining }: Page): string {

@@ -23,6 +23,7 @@ import {
   nameArgument,
   parseFilter,
   toArgumentNames,
+  withStoredEnvelope,
 } from './messageSupport.ts';
 import { publishMarks } from './publishMark.ts';
 
@@ -118,11 +119,11 @@ async function waitForMessage(topic: string, args: Arguments, cluster: ClusterHa
         : errorMessage(error),
     );
   const [record] = matchCounter.messages;
-  const warnings = [...matchCounter.describeWarnings(l10n).map(toArgumentNames)];
+  const warnings = matchCounter.describeWarnings(l10n).map(toArgumentNames);
   if (matchCounter.isMet) {
     // A `!=` with a wrong type or field name matches every message.
     const notes = warnings.length > 0 ? warnings : undefined;
-    return { met: true, from, notes, untrustedMessage: record && previewMessage(record) };
+    return { met: true, from, notes, untrustedMessage: record && previewMessage(withStoredEnvelope(record)) };
   }
   const state =
     failure ?? (record ? 'No message matched.' : 'No message arrived. To include older messages, set from.');
@@ -139,7 +140,7 @@ async function waitForMessage(topic: string, args: Arguments, cluster: ClusterHa
     from,
     state,
     notes,
-    untrustedClosest: record && { ...previewMessage(record), reasons },
+    untrustedClosest: record && { ...previewMessage(withStoredEnvelope(record)), reasons },
   };
 }
 

@@ -35,6 +35,41 @@ describe('filters on the command line', () => {
     }
   });
 
+  it('do not decode the output of a message whose schema is unknown', async () => {
+    const client = openClient(clean);
+    const topic = await createTestTopic(clean, client, 1);
+    await client.produce([{ topic, value: Buffer.concat([bytes('00 7fffff01'), Buffer.from('{"a":1}')]) }]);
+    const read = ['read', topic, '--format', 'json'];
+    const [filtered, all] = await Promise.all([run([...read, '--where', 'value.a == 1']), run(read)]);
+    assert.equal(filtered.stdout, all.stdout);
+  });
+
+  it('do not take Avro data of 8 bytes for a long while the registry is down', async () => {
+    const client = openClient(clean);
+    const [topic, counts] = [
+      await createTestTopic(clean, client, 1),
+      await createTestTopic(clean, client, 1),
+    ];
+    const mock = new ContextRegistry([]);
+    mock.reject = () => 40101;
+    const { url } = await mock.start();
+    clean.defer(async () => mock.close());
+    const data = bytes('00 00000001 a09c01');
+    await client.produce([
+      { topic, key: data, value: data },
+      { topic: counts, key: data, value: Buffer.from('{}') },
+    ]);
+    for (const [name, option, filter, code, count] of [
+      [topic, '--where', 'value.id == 10000', 3, 0],
+      [topic, '--where', 'key.id == 10000', 3, 0],
+      [topic, '--key', '{"id":10000}', 3, 0],
+      [counts, '--where', 'key == 27302913', 0, 1],
+    ] as const) {
+      const result = await run(['read', name, '--schema-registry', url, option, filter]);
+      assert.deepEqual([result.code, outputLines(result).length], [code, count], filter);
+    }
+  });
+
   it('exit with 3 if the registry failed for a message that may match', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);

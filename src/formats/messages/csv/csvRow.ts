@@ -49,7 +49,7 @@ export function writeCsvRow({ timestamp, partition, offset, key, value, headers,
 
 /**
  * Writes a decoded key or value as JSON, and its original bytes in two extra cells. The checksum of the JSON
- * is in the same cell as the bytes, because scripts may rely on the number of columns.
+ * is in the same cell as the bytes.
  */
 export function writeDecodedCsvRow(record: StoredRecord): string {
   const row = { ...record };

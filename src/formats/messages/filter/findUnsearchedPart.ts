@@ -49,10 +49,11 @@ export function findOpaqueValue({ value, decoded }: StoredRecord): EvaluationFai
 
 /** Returns the decoder's error, unless the bytes can be searched as text or as a numeric key. */
 export function findDecodingProblem(record: StoredRecord, side: RecordSide): string | undefined {
-  const reason = record.decoded?.[side]?.reason;
+  const { reason, isRegistryFailure } = record.decoded?.[side] ?? {};
   const bytes = record[side];
   if (reason === undefined || bytes === null || isReadableText(bytes)) return undefined;
-  return side === 'key' && readNumericKey(record) !== undefined ? undefined : reason;
+  const isNumericKey = side === 'key' && !isRegistryFailure && readNumericKey(record) !== undefined;
+  return isNumericKey ? undefined : reason;
 }
 
 function toFailure(payload: DecodedPayload | undefined): EvaluationFailure | undefined {

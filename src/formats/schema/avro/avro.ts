@@ -18,6 +18,7 @@ export function readAvro(text: string, references: readonly SchemaReference[]): 
   const schema: Schema = {
     kind: 'AVRO',
     name: 'name' in type ? type.name : undefined,
+    aliases: 'aliases' in type ? type.aliases : [],
     decode: (bytes) => printJson(decodeAvro(type, bytes)),
     encode: (json): EncodeResult => {
       const { node, problem } = parseJson(json);

@@ -48,7 +48,6 @@ export async function writeRecords(
   onProgress: (done: number) => void,
   includesTopic = false,
 ): Promise<void> {
-  // Scripts may rely on the number of columns, so an optional one is added only if a record needs it.
   const writer = new ExportWriter(target, {
     format,
     includesTopic,

@@ -149,7 +149,7 @@ describe('RegistryClient', () => {
     });
   }
 
-  for (const status of [408, 429, 503]) {
+  for (const status of [408, 429, 503, 520]) {
     it(`repeats a request after HTTP ${status}`, async () => {
       const client = await createClient({
         get 'GET /subjects'() {

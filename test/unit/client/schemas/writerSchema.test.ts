@@ -167,6 +167,23 @@ describe("the writer's schema", () => {
     await fc.assert(property, { numRuns: 20 });
   });
 
+  it('decides the version of a type that was renamed with an alias', async () => {
+    const base = { kind: 'AVRO', subject: 'parcels-value', references: [] } as const;
+    const layout = { numbers: [], symbols: ['SENT', 'BACK'], position: 0 };
+    const parcel = { ...base, id: 11, version: 1, text: writeSchema('AVRO', 'Parcel', layout) };
+    const renamed = writeSchema('AVRO', 'Shipment', { ...layout, symbols: ['BACK', 'SENT'] });
+    const text = JSON.stringify({ ...JSON.parse(renamed), aliases: ['Parcel'] });
+    const shipment = { ...base, id: 12, version: 2, text };
+    const registry = new MemoryRegistry([parcel, shipment]);
+    for (const [writer, selected] of [
+      [parcel, shipment],
+      [shipment, parcel],
+    ] as const) {
+      const stored = record(0, { value: encode(writer, { state: 'BACK' }) });
+      assert.deepEqual(await read(registry, { own: { file: save(selected) } }, stored), { state: 'BACK' });
+    }
+  });
+
   describe('and an entry of another type', () => {
     const layout = { numbers: ['grams'], symbols: ['SENT'], position: 0 };
     const base = { kind: 'AVRO', subject: '', version: 1, references: [] } as const;
