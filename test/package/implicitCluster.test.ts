@@ -74,13 +74,13 @@ describe('a command without connection options', () => {
     );
   });
 
-  it('publishes without a schema ID if the subject is missing', async () => {
+  it('needs --no-schema-id if the subject is missing', async () => {
     const line = 'publish bare count.txt --value-schema shop/count.avsc';
     const { code, stderr } = await inherit(line);
-    assert.equal(code, 0, stderr);
-    assert.match(stderr, /no subject bare-value.*without a schema ID/);
+    assert.equal(code, 2);
+    assert.match(stderr, /not registered in subject "bare-value".*--no-schema-id/);
+    assert.equal((await inherit(`${line} --no-schema-id`)).code, 0);
     assert.deepEqual(await readBytes('bare'), { base64: 'gAE=' });
-    assert.equal((await inherit(`${line} --schema-registry ${registryUrl}`)).code, 2);
   });
 
   it('uses an existing subject', async () => {

@@ -10,6 +10,20 @@ export const allowedDifferences: readonly AllowedDifference[] = [
     advice: /--bootstrap-servers/,
   },
   {
+    use: "publish with a schema file that the project's registry lacks",
+    command: 'publish bare',
+    changelog: "the cluster's registry lacks the subject",
+    today: '[exit 2]\n',
+    advice: /--no-schema-id/,
+  },
+  {
+    use: 'publish with a schema file that the registry of exec lacks',
+    command: 'publish bare',
+    changelog: "the cluster's registry lacks the subject",
+    today: '[exit 2]\n',
+    advice: /--no-schema-id/,
+  },
+  {
     use: 'list topics',
     command: 'topics --format json',
     changelog: '`eddy topics` counts',

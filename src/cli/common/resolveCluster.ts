@@ -91,11 +91,6 @@ export async function resolveCluster(
   return { ...origin, profile: { ...profile, ...access, ...(schemaRegistry && { schemaRegistry }) } };
 }
 
-/** Returns true if a registry can only come from the environment, the editor window or the cluster file. */
-export function isRegistryImplicit(selection: ClusterSelection): boolean {
-  return (selection['schema-registry'] ?? selection.config) === undefined;
-}
-
 /**
  * Finds only the registry. No broker has to run.
  * @throws {UsageError} if an option, a variable or the cluster file is invalid

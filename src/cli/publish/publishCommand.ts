@@ -44,7 +44,6 @@ import { consoleInputHint, isEditorConsole } from '../common/editorConsole.ts';
 import { parseFormat } from '../common/formats.ts';
 import { limitYoungGeneration } from '../common/limitYoungGeneration.ts';
 import { printError, writeStdout } from '../common/output.ts';
-import { isRegistryImplicit } from '../common/resolveCluster.ts';
 import { schemaOptions } from '../common/schemaOptions.ts';
 import { parseSendChoices, printSendWarning, sendOptions } from '../common/sendOptions.ts';
 import { clearProgress, formatMessageCount, showProgress } from '../common/terminalProgress.ts';
@@ -118,7 +117,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     const context = { registry, choices, folder: process.cwd(), l10n: englishLocalizer };
     const { encoders, schemaTarget, sendSettings } = await planPublishing(
       { ...context, service, topic, onWarning: printSendWarning },
-      { ...encoderOptions, ...sendChoices, mapsSchemaIds, isRegistryImplicit: isRegistryImplicit(values) },
+      { ...encoderOptions, ...sendChoices, mapsSchemaIds },
     );
     const reading: MessageReaderOptions = {
       fileName,

@@ -6,7 +6,7 @@ import { escapeUnprintable } from '../../../base/textWidth.ts';
 import { type DataFormat, readFormat } from '../../../formats/kafkaFile/formats.ts';
 import { parseSchemaOrigin, type RequestedSchema } from '../../../formats/schema/origin.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
-import { type LoadedEncoder, loadEncoder } from '../../schemas/encoder.ts';
+import { type EncoderFailure, loadEncoder } from '../../schemas/encoder.ts';
 import { RegistryError } from '../../schemas/registryService.ts';
 import type { PublishTopic } from './defaultEncoders.ts';
 import type { PayloadEncoder } from './payloadEncoders.ts';
@@ -16,8 +16,6 @@ export type EncoderOptions = {
   readonly [Name in `${RecordSide}-${'format' | 'schema' | 'message'}`]?: string | undefined;
 } & {
   readonly 'no-schema-id'?: boolean;
-  /** True if no option has selected the registry. A schema file then needs no subject. */
-  readonly isRegistryImplicit?: boolean;
 };
 
 /**
@@ -33,28 +31,16 @@ export async function loadSelectedEncoder(
   const format = parseFormatOption(options, side);
   const requested = chooseSchema(options, side, format, target.registry !== undefined);
   if (requested === undefined) return format && { format, isExplicit: true };
-  let loaded = await loadEncoder({ ...requested, topic: target.topic, side }, target);
-  const isFileOption = options[`${side}-schema`] !== undefined && requested.origin.type === 'registeredFile';
-  if (isFileOption && options.isRegistryImplicit) loaded = await allowMissingSubject(loaded, side, target);
+  const loaded = await loadEncoder({ ...requested, topic: target.topic, side }, target);
   if (loaded.failure?.cause === 'registry') throw new RegistryError('rejected', loaded.failure.message);
-  if (loaded.failure !== undefined) throw new UsageError(escapeUnprintable(loaded.failure.message));
+  if (loaded.failure !== undefined) throw new UsageError(describeFailure(loaded.failure));
   const schema = loaded.encoder;
   return { format: { ...requested, name: 'schema', kind: schema.kind }, schema, isExplicit: true };
 }
 
-/** If the subject exists, consumers expect a schema ID, so an unregistered file remains a failure. */
-async function allowMissingSubject(
-  loaded: LoadedEncoder,
-  side: RecordSide,
-  { registry, onWarning }: Pick<PublishTopic, 'registry' | 'onWarning'>,
-): Promise<LoadedEncoder> {
-  if (loaded.failure === undefined || loaded.local === undefined) return loaded;
-  const subject = loaded.failure.toRegister?.subject;
-  if (subject === undefined || (await registry?.versions(subject))?.length !== 0) return loaded;
-  onWarning(
-    `The registry has no subject ${subject}, so each ${side} is sent without a schema ID. For an ID, run "eddy schema register" first.`,
-  );
-  return { encoder: loaded.local };
+function describeFailure({ message, toRegister }: EncoderFailure): string {
+  const advice = toRegister?.file === undefined ? '' : ' To send no schema ID, add --no-schema-id.';
+  return `${escapeUnprintable(message)}${advice}`;
 }
 
 function parseFormatOption(options: EncoderOptions, side: RecordSide): DataFormat | undefined {

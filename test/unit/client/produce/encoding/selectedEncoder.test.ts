@@ -164,8 +164,7 @@ describe('eddy publish in a project', () => {
       '{"topics":[{"topic":"counts","key":{"format":"short"}},{"topic":"packed","value":"msgpack"}]}',
   };
 
-  const warnings: string[] = [];
-  const onWarning = (text: string) => warnings.push(text);
+  const onWarning = () => {};
 
   /** Returns the bytes of one value. */
   async function encode(
@@ -201,20 +200,17 @@ describe('eddy publish in a project', () => {
     assert.equal(await encode('orders', options, listedRegistry), '000000000702');
     assert.equal(await encode('orders', options), '02');
     assert.equal(await encode('orders', { ...options, 'no-schema-id': true }, listedRegistry), '02');
-    await assert.rejects(encode('other', options, listedRegistry), /Register it first\.$/);
+    await assert.rejects(encode('other', options, listedRegistry), /Register it first\. .*--no-schema-id\.$/);
   });
 
-  it('omits the ID for an implicit registry only if the subject is missing, and reports the choice', async () => {
+  it('rejects a schema file that its subject lacks, or that does not exist', async () => {
     const encodeWith = (topic: string, schema: string) =>
-      encode(topic, { 'value-schema': schema, isRegistryImplicit: true }, listedRegistry);
+      encode(topic, { 'value-schema': schema }, listedRegistry);
     assert.equal(await encodeWith('orders', 'orders-value'), '000000000702');
-    assert.equal(await encodeWith('orders', 'order.avsc'), '000000000702');
-    assert.equal(await encodeWith('other', 'order.avsc'), '02');
     await assert.rejects(encodeWith('orders', 'changed.avsc'), /not registered/);
     await assert.rejects(encodeWith('other', 'missing.avsc'), {
       message: /^(?!.*--no-schema-id).*missing\.avsc/,
     });
-    assert.match(warnings.join('\n'), /^The registry has no subject other-value.*$/);
   });
 
   it('selects a Protobuf message, and rejects options that lack their schema', async () => {
