@@ -10,7 +10,7 @@ export const topicHelp: CommandHelp = {
   summary: 'create, describe, alter, purge or delete a topic',
   usage: 'create|describe|alter|purge|delete NAME [options]',
   text: `Manages one topic. To list the topics, run "eddy topics". purge deletes all messages and keeps the topic.
-Purging, deleting, adding partitions, and changing retention or compaction need confirmation after a preview.
+Purging, deleting, adding partitions, and a config that can delete messages need confirmation after a preview.
 
   --partitions N            create, alter: total number of partitions; default: the cluster's
   --replication-factor N    create: number of replicas of each partition; default: the cluster's

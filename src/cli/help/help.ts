@@ -116,11 +116,11 @@ Several topics, or a pattern such as 'orders*', are merged by time, and each mes
   --to latest               stop before this offset or time
   --partition 0,2-3         read only these partitions
   --key KEY                 print only messages with this key; its likely partitions are read and printed first
-  --where EXPRESSION        print only messages that match this CEL expression
-  --search TEXT             print only messages that contain this text in the key, value or headers
+  --where EXPRESSION        print only messages that match this CEL expression; can be repeated
+  --search TEXT             print only messages with this text in the key, value or headers; can be repeated
   --max N                   stop after N messages
   --follow                  also print new messages, until Ctrl+C, including those of new partitions and topics
-  --uncommitted             also print the messages of open and aborted transactions; JSON marks them
+  --uncommitted             also print the messages of open and aborted transactions; JSON and CSV mark them
   --deliveries              add the publisher, and whether each group has received, committed or skipped the message
   --latest-per-key          print the last message of each key and partition, unless it is a tombstone
   --format text             text, json or csv; eddy publish accepts the JSON and the CSV as input
@@ -129,7 +129,7 @@ Several topics, or a pattern such as 'orders*', are merged by time, and each mes
                             decode this header in this format; can be repeated
   --raw                     do not decode messages
   --value-schema SCHEMA     decode with this .avsc, .proto or .json file, or this subject ('orders-value 3');
-                            default: the nearest .eddy/schemas.json, or the schema ID in each message
+                            default: the schema ID in each message, or the nearest .eddy/schemas.json
 ${schemaOptions}
 ${connectionOptions}
 
@@ -138,7 +138,8 @@ For reading, also: auto (detect from a sample), bytes (do not decode), protobuf-
 windowed, session-windowed, windowed-changelog (each also with a format, as in windowed(long)),
 consumer-offsets, transaction-state, json (objects instead of strings in --format json),
 connect-json (json with the decimals and dates of Kafka Connect and Debezium), gzip (unpack up to 16 MB).
-Text on a terminal uses auto by default. Other output uses only the formats from options or .eddy/schemas.json.
+Filters and text on a terminal use auto by default. Other output uses only the formats from options or
+.eddy/schemas.json.
 
 A time is 2026-11-22T14:05, 14:05 (today), epoch milliseconds, or an age such as 10m or -1.5h (ms, s, m, h, d).
 Exit codes: 0 success, also without a match, 2 invalid arguments, 3 a request failed or the result is incomplete.`,

@@ -67,7 +67,7 @@ describe('run', () => {
     assert.match(stdout, /Warning: Template "string.uuid" does not end.*has no partition 9/s);
   });
 
-  it('warns about a misspelt field and a binary key, and keeps the verdicts', async () => {
+  it('fails @expect-none for a misspelt field and a binary key, and suggests the fixes', async () => {
     const topic = `topic: ${await createTestTopic(clean, openClient(clean), 1)}\n`;
     const consumer = `CONSUMER\n${topic}-- @within: 0s\n`;
     const file = write(
@@ -77,7 +77,8 @@ describe('run', () => {
       `${consumer}-- @expect: key == -2\n-- @expect-none`,
     );
     const { code, stdout } = await run(['run', file, '--junit', join(folder, 'junit.xml')]);
-    assert.equal(code, 0, stdout);
+    assert.equal(code, 1, stdout);
+    assert.match(stdout, /2 failed/);
     for (const output of [stdout, readFileSync(join(folder, 'junit.xml'), 'utf8')]) {
       assert.match(output, /Warning: No message that was read has value.staus. Did you mean value.status\?/);
       assert.match(output, /Warning: Cannot filter by key because it is binary data. Add .*key-format: long/);

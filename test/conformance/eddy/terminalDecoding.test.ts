@@ -97,9 +97,9 @@ describe('decoding with the CLI', () => {
     const path = join(folder, 'ports.kafka');
     const expectation = '-- @expect: value.port == "Bergen"\n-- @expect-count: 1\n-- @within: 0s';
     writeFileSync(path, `CONSUMER\ntopic: ${topic}\nfrom: earliest\n${expectation}\n`);
-    const { code, stdout, stderr } = await run(['run', path]);
+    const { code, stdout } = await run(['run', path]);
     assert.equal(code, 0, stdout);
-    assert.match(stderr, /warning: .*Compressed messages .* not counted: 1\./);
+    assert.match(stdout, /Warning: Compressed messages .* not counted: 1\./);
   });
 
   it('warns once about messages that differ from those of an application, and sends them anyway', async () => {

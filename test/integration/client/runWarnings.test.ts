@@ -14,7 +14,6 @@ describe('the warnings of a run', () => {
     const { client } = await startEddy();
     await client.produce([{ topic: 'orders', value: Buffer.from('{"id":7}') }]);
     const text = 'CONSUMER\ntopic: orders\nfrom: earliest\n-- @expect: value.id != "{{token}}"\n';
-    const warnings: string[] = [];
     const [result] = await runFile(parseKafkaFile(text), {
       service: client,
       registry: undefined,
@@ -24,10 +23,9 @@ describe('the warnings of a run', () => {
       brokers: undefined,
       variables: { ...createRunVariables(), secrets: new Map([['token', 'swordfish']]) },
       signal: new AbortController().signal,
-      onWarning: (warning) => warnings.push(warning),
     });
     assert.equal(result?.state, 'passed', result?.text);
-    assert.match(warnings.join('\n'), /value.id is a number/);
-    assert.doesNotMatch(warnings.join('\n'), /swordfish/);
+    assert.match(result.text, /value.id is a number/);
+    assert.doesNotMatch(JSON.stringify(result), /swordfish/);
   });
 });
