@@ -11,14 +11,14 @@ export const allowedDifferences: readonly AllowedDifference[] = [
   },
   {
     use: "publish with a schema file that the project's registry lacks",
-    command: 'publish bare',
+    command: 'bytes bare',
     changelog: "the cluster's registry lacks the subject",
     today: '[exit 2]\n',
     advice: /--no-schema-id/,
   },
   {
     use: 'publish with a schema file that the registry of exec lacks',
-    command: 'publish bare',
+    command: "bytes bare'",
     changelog: "the cluster's registry lacks the subject",
     today: '[exit 2]\n',
     advice: /--no-schema-id/,

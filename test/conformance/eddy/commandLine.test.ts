@@ -134,7 +134,8 @@ describe('the command line', () => {
       run(['groups', `${topic}-readers`, '--format', 'json']),
     ]);
     const line = outputLines(topics).find((item) => item.includes(topic)) ?? '';
-    assert.deepEqual(JSON.parse(line), { topic, partitions: 2, replicas: 3, messages: 3, exact: false });
+    const exact = (await client.eddy()) !== undefined;
+    assert.deepEqual(JSON.parse(line), { topic, partitions: 2, replicas: 3, messages: 3, exact });
     const group = { group: `${topic}-readers`, state: 'Empty', topic, partition: 1 };
     const progress = { committed: 1, end: 2, lag: 1, removed: 0, member: null };
     const unread = { partition: 0, committed: null, end: 1, lag: null, waiting: null };

@@ -25,7 +25,7 @@ describe('the warnings of a run', () => {
       signal: new AbortController().signal,
     });
     assert.equal(result?.state, 'passed', result?.text);
-    assert.match(result.text, /value.id is a number/);
+    assert.match(String(result.warnings), /value.id is a number/);
     assert.doesNotMatch(JSON.stringify(result), /swordfish/);
   });
 });
