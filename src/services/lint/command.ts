@@ -71,6 +71,8 @@ export async function runLintCommand(
     const request = readLintArguments(args);
     const { paths, format, all, failOn, isStrict, service, writesBaseline, suggestsConvention } = request;
     const writeNote = (text: string): void => writeError(`eddy: ${escapeUnprintable(text)}\n`);
+    // JSON.stringify leaves C1 controls and direction marks in a string. Their escapes are valid JSON and YAML.
+    const writeDocument = (text: string): void => writeOutput(escapeLines(text));
     const startMs = performance.now();
     const scanner = openScanner(request.usesCache);
     const progressLine = showsProgress ? new ProgressLine(writeError) : undefined;
@@ -86,15 +88,15 @@ export async function runLintCommand(
     const targets = writesBaseline ? await adoptConvention(scanned, suggestsConvention, writeNote) : scanned;
     const report = createCorrectedReport(targets, (checked) => createReport(checked, isStrict, service));
     const printsProposal = suggestsConvention && !writesBaseline;
-    if (printsProposal) writeOutput(formatProposal(targets, format === 'json'));
-    else if (format === 'json') writeOutput(formatJsonReport(report, all));
+    if (printsProposal) writeDocument(formatProposal(targets, format === 'json'));
+    else if (format === 'json') writeDocument(formatJsonReport(report, all));
     else if (format === 'mermaid') writeOutput(formatMermaidDiagram(serviceTopics(report.topics)));
     else if (format === 'asyncapi')
-      writeOutput(formatAsyncApi(documentTitle(paths), serviceTopics(report.topics)));
+      writeDocument(formatAsyncApi(documentTitle(paths), serviceTopics(report.topics)));
     else if (format === 'sarif') {
       const directory = process.cwd();
       const root = (await findWorkTree(paths[0] ?? directory)) ?? directory;
-      writeOutput(formatSarifReport(report, { version, directory, root }));
+      writeDocument(formatSarifReport(report, { version, directory, root }));
       const truncationWarning = getSarifTruncationWarning(report);
       if (truncationWarning !== undefined) writeNote(truncationWarning);
     } else if (terminal === undefined) {
@@ -124,12 +126,16 @@ export async function runLintCommand(
     return findings.some(({ severity }) => severityRank(severity) >= failOn) ? 1 : 0;
   } catch (error) {
     if (error instanceof UsageError || error instanceof NamingConfigError) {
-      writeError(`eddy: ${error.message.replace(/[^\n]+/g, escapeUnprintable)}\n`);
+      writeError(`eddy: ${escapeLines(error.message)}\n`);
       return 2;
     }
     writeError(`eddy: internal error: ${describeError(error)}\n`);
     return 3;
   }
+}
+
+function escapeLines(text: string): string {
+  return text.replace(/[^\n]+/g, escapeUnprintable);
 }
 
 export interface CheckedFolder {

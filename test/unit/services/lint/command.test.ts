@@ -60,11 +60,13 @@ describe('eddy lint', () => {
   it("escapes the control characters of a folder's name in a pipe", async function () {
     // Windows allows no control characters in a name.
     if (process.platform === 'win32') this.skip();
-    folder.write({ 'a\x1b[2J\nb/a.ts': producerSource('Bad_Name'), 'a\x1b[2J\nb/b.ts': '\0\0\0' });
+    const name = 'a\x1b[2J\n\x9bb';
+    folder.write({ [`${name}/a.ts`]: producerSource('Bad_Name'), [`${name}/b.ts`]: '\0\0\0' });
     for (const format of ['text', 'mermaid', 'asyncapi', 'json', 'sarif']) {
       const { stdout, stderr } = await lint('--all', `--format=${format}`, folder.root);
-      assert.ok(!`${stdout}${stderr}`.includes('\x1b'), format);
-      if (format === 'text') assert.ok(stdout.includes('a\\u001b[2J\\nb/a.ts:'), stdout);
+      assert.doesNotMatch(`${stdout}${stderr}`.replaceAll('\n', ''), /\p{Cc}/u, format);
+      if (format === 'json') assert.ok(JSON.stringify(JSON.parse(stdout)).includes('\x9bb/a.ts'), stdout);
+      if (format === 'text') assert.ok(stdout.includes('a\\u001b[2J\\n\\u009bb/a.ts:'), stdout);
     }
   });
 
