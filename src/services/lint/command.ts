@@ -71,7 +71,7 @@ export async function runLintCommand(
     const request = readLintArguments(args);
     const { paths, format, all, failOn, isStrict, service, writesBaseline, suggestsConvention } = request;
     const writeNote = (text: string): void => writeError(`eddy: ${escapeUnprintable(text)}\n`);
-    // JSON.stringify leaves C1 controls and direction marks in a string. Their escapes are valid JSON and YAML.
+    // JSON.stringify does not escape C1 controls. These escapes are valid in JSON and YAML strings.
     const writeDocument = (text: string): void => writeOutput(escapeLines(text));
     const startMs = performance.now();
     const scanner = openScanner(request.usesCache);
