@@ -24,6 +24,8 @@ interface Index {
   readonly pathsByName: ReadonlyMap<string, readonly string[]>;
   /** The modification time of each folder, which changes if a file is added, renamed or deleted. */
   readonly folderTimes: ReadonlyMap<string, number | undefined>;
+  /** Until this time, a name that the index lacks does not cause another read. */
+  readonly trustedUntilMs: number;
   usedAtMs: number;
 }
 
@@ -31,6 +33,12 @@ const maxFolders = 100;
 const maxIndexes = 20;
 /** The time after which an unused index expires. An edit can give a closer file a name that is indexed. */
 const maxIdleMs = 2000;
+/**
+ * A name can be missing because a file was just edited, or because it is a nested type without its own file.
+ * A small folder is read again for each such name. A larger one is read after a multiple of its read time.
+ */
+const maxSmallFolderFiles = 50;
+const readTimeMultiple = 10;
 
 const indexes = new BoundedMap<string, Index>(maxIndexes);
 
@@ -51,6 +59,7 @@ export class FolderIndex {
     if (this.#fresh === undefined && shared !== undefined && isCurrent(shared)) {
       shared.usedAtMs = monotonicNow();
       const [name = '', paths] = select(shared, names);
+      if (paths.length === 0 && shared.usedAtMs < shared.trustedUntilMs) return paths;
       const currentNames = await Promise.all(paths.slice(0, 2).map(readName));
       if (paths.length > 0 && currentNames.every((currentName) => currentName === name)) return paths;
     }
@@ -71,15 +80,19 @@ function isCurrent({ folderTimes, usedAtMs }: Index): boolean {
 }
 
 async function readIndex({ folder, extension, maxFiles, readName }: IndexScope): Promise<Index> {
+  const startMs = monotonicNow();
   const files = listFiles(folder, { maxFolders });
   const folders = new Set([folder, ...files.map((path) => dirname(path))]);
   const folderTimes = new Map([...folders].map((path) => [path, readFolderTime(path)]));
   const pathsByName = new Map<string, string[]>();
-  for (const path of files.filter((file) => file.endsWith(extension)).slice(0, maxFiles)) {
+  const paths = files.filter((file) => file.endsWith(extension)).slice(0, maxFiles);
+  for (const path of paths) {
     const name = await readName(path);
     if (name !== undefined) addTo(pathsByName, name, path);
   }
-  return { pathsByName, folderTimes, usedAtMs: monotonicNow() };
+  const usedAtMs = monotonicNow();
+  const trustedMs = paths.length > maxSmallFolderFiles ? readTimeMultiple * (usedAtMs - startMs) : 0;
+  return { pathsByName, folderTimes, usedAtMs, trustedUntilMs: usedAtMs + trustedMs };
 }
 
 function readFolderTime(folder: string): number | undefined {

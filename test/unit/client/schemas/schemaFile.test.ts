@@ -47,6 +47,26 @@ describe('readSchemaFile', () => {
     assert.equal(readName.mock.callCount(), 3 + 9);
   });
 
+  it('does not parse a large folder again for each schema that uses a name without a file', async () => {
+    const others = Array.from({ length: 60 }, (_, index) => [`other${index}.avsc`, avroRecord(`R${index}`)]);
+    await read({ 'a.avsc': avroRecord('A'), ...Object.fromEntries(others) });
+    mock.timers.enable({ apis: ['Date'], now: Date.now() });
+    const readName = mock.fn(async (path: string) => {
+      mock.timers.tick(1);
+      return basename(path, '.avsc');
+    });
+    const find = () => new FolderIndex({ folder, root: folder, extension: '.avsc', readName }).find('Nested');
+    try {
+      for (let search = 0; search < 10; search += 1) assert.deepEqual(await find(), []);
+      assert.equal(readName.mock.callCount(), 61);
+      mock.timers.tick(1000);
+      await find();
+      assert.equal(readName.mock.callCount(), 2 * 61);
+    } finally {
+      mock.timers.reset();
+    }
+  });
+
   it('finds a type immediately after it was added or has moved to another file', async () => {
     const main = { 'a.avsc': avroRecord('A', 'Head') };
     assert.equal(await read({ ...main, 'b.avsc': avroRecord('B'), 'c.avsc': avroRecord('C') }), 'AVRO');
