@@ -1,7 +1,9 @@
 /** Looks up and registers schemas whose references point to each other, not to version numbers. */
+import { isDeepStrictEqual } from 'node:util';
 import type { SchemaSource } from '../../formats/schema/schema.ts';
 import { type LinkedSource, linkSource, registerReferences } from './registerSource.ts';
 import { type NewSchema, type RegistryAdmin, RegistryError, type SubjectVersion } from './registryService.ts';
+import { hasContent, omitSecrets, type VersionMetadata } from './versionMetadata.ts';
 
 export interface LinkedVersion {
   readonly subject: string;
@@ -13,14 +15,8 @@ export interface LinkedVersion {
   readonly skipCompatibilityCheck?: boolean | undefined;
 }
 
-export interface VersionMetadata {
-  readonly tags?: Readonly<Record<string, readonly string[]>>;
-  readonly properties?: Readonly<Record<string, string>>;
-  /** The names of the properties that contain secrets. */
-  readonly sensitive?: readonly string[];
-}
-
 const contractKeys = ['metadata', 'ruleSet'] as const;
+const maxSearchedVersions = 100;
 
 /** Returns the schema with the texts of all references. Of two with one name, the closer one is used. */
 export function resolveSource(version: LinkedVersion): SchemaSource {
@@ -35,11 +31,6 @@ export function resolveSource(version: LinkedVersion): SchemaSource {
     }
   }
   return { ...version.source, references: Array.from(texts, ([name, text]) => ({ name, text })) };
-}
-
-/** Returns false for absent metadata or rules, and for those that have only empty parts. */
-export function hasContent(contract: object | undefined): boolean {
-  return Object.values(contract ?? {}).some((part) => Object.keys(part ?? {}).length > 0);
 }
 
 /** It caches its lookups, so use one instance for one plan or for one execution. */
@@ -93,15 +84,26 @@ export class VersionRegistrar {
   async #request(version: LinkedVersion): Promise<SubjectVersion | undefined> {
     const { schema, missing } = await this.link(version);
     if (missing.length > 0) return undefined;
-    // A saved file omits the secrets, so its metadata differs from that of the saved registry.
-    const { sensitive = [], properties = {} } = version.metadata ?? {};
-    const metadata = sensitive.every((name) => Object.hasOwn(properties, name)) ? schema.metadata : undefined;
-    const found = await this.#registry.lookUp(version.subject, { ...schema, metadata });
-    // A lookup also succeeds if only one side has metadata or rules.
-    const differs = contractKeys.some(
-      (key) => version[key] !== undefined && hasContent(version[key]) !== hasContent(found?.[key]),
-    );
-    return differs ? undefined : found;
+    for await (const metadata of this.#listMetadata(version)) {
+      const found = await this.#registry.lookUp(version.subject, { ...schema, metadata });
+      // A lookup also succeeds if only one side has metadata or rules.
+      const differs = contractKeys.some(
+        (key) => version[key] !== undefined && hasContent(version[key]) !== hasContent(found?.[key]),
+      );
+      if (found !== undefined && !differs) return found;
+    }
+    return undefined;
+  }
+
+  /** A saved file omits the secrets. It matches each version whose metadata differs only in them. */
+  async *#listMetadata({ subject, metadata }: LinkedVersion): AsyncGenerator<object | undefined> {
+    yield metadata;
+    if (!metadata?.sensitive?.length) return;
+    const numbers = await this.#registry.versions(subject);
+    for (const number of numbers.slice(-maxSearchedVersions).reverse()) {
+      const stored = (await this.#registry.version(subject, number))?.metadata;
+      if (isDeepStrictEqual(omitSecrets(stored), metadata)) yield stored;
+    }
   }
 
   async #send(

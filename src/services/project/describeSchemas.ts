@@ -2,7 +2,8 @@
 import { join } from 'node:path';
 import { listFolder } from '../../base/listFiles.ts';
 import { portableFileName } from '../../base/portableFileName.ts';
-import { hasContent, type LinkedVersion, resolveSource } from '../../client/schemas/versionRegistrar.ts';
+import { hasContent } from '../../client/schemas/versionMetadata.ts';
+import { type LinkedVersion, resolveSource } from '../../client/schemas/versionRegistrar.ts';
 import type { SchemaKinds } from '../../formats/schema/kinds.ts';
 import type { ListedVersion, selectVersions } from './selectVersions.ts';
 import { shortenEntry, type VersionEntry } from './subjectEntry.ts';

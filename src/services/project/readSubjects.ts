@@ -1,12 +1,13 @@
 /** Reads the subjects of a registry that a cluster file must list, with the versions that they refer to. */
 import { mapConcurrently } from '../../base/mapConcurrently.ts';
 import { addTo } from '../../base/multimap.ts';
+import { findOlderVersion } from '../../client/schemas/findOlderVersion.ts';
 import { findReferenced, type VersionFinder } from '../../client/schemas/loadReferences.ts';
 import type { RegistryAdmin, SubjectVersion } from '../../client/schemas/registryService.ts';
+import { hasSecrets, omitSecrets } from '../../client/schemas/versionMetadata.ts';
 import {
   type LinkedVersion,
   resolveSource,
-  type VersionMetadata,
   VersionRegistrar,
 } from '../../client/schemas/versionRegistrar.ts';
 import type { AddNote } from './describeAsClusterFile.ts';
@@ -49,7 +50,7 @@ export async function readSubjects(
       return void subjects.set(subject, { versions: [], matches, config: undefined });
     }
     for (const version of listProjectVersions(subject)) {
-      const match = await registrar.lookUp(version);
+      const match = (await registrar.lookUp(version)) ?? (await findOlderVersion(registry, version));
       if (match !== undefined) matches.set(version, await load(match));
     }
     const versions = [await load(latest), ...matches.values()];
@@ -98,7 +99,7 @@ function createLoader(registry: RegistryAdmin, note: AddNote) {
   };
 
   async function create(found: SubjectVersion, depth: number): Promise<SavedVersion> {
-    const { subject, version: number, kind, text, ruleSet } = found;
+    const { subject, version: number, kind, text, metadata, ruleSet } = found;
     if (depth > maxReferenceDepth) throw new Error(`Its references have over ${maxReferenceDepth} levels.`);
     const references = [];
     for (const reference of found.references) {
@@ -108,7 +109,9 @@ function createLoader(registry: RegistryAdmin, note: AddNote) {
       addTo(users, target.subject, subject);
     }
     const source = { kind, text, references: [] };
-    const version = { subject, number, source, references, metadata: omitSecrets(found, note), ruleSet };
+    const version = { subject, number, source, references, metadata: omitSecrets(metadata), ruleSet };
+    if (hasSecrets(metadata))
+      note((l10n) => l10n.t('The sensitive properties of subject {0} were omitted.', subject), subject);
     // One schema that the embedded registry rejects would stop the whole start.
     const { findSchemaProblems } = await import('../../formats/schema/kinds.ts');
     const [problem] = findSchemaProblems(resolveSource(version));
@@ -127,16 +130,4 @@ function createLoader(registry: RegistryAdmin, note: AddNote) {
     return version;
   }
   return { load, users };
-}
-
-function omitSecrets({ subject, metadata }: SubjectVersion, note: AddNote): VersionMetadata {
-  const { tags, properties, sensitive }: VersionMetadata = metadata ?? {};
-  const kept = Object.entries(properties ?? {}).filter(([name]) => !sensitive?.includes(name));
-  if (kept.length < Object.keys(properties ?? {}).length)
-    note((l10n) => l10n.t('The sensitive properties of subject {0} were omitted.', subject), subject);
-  return {
-    ...(tags && { tags }),
-    ...(properties && { properties: Object.fromEntries(kept) }),
-    ...(sensitive && { sensitive }),
-  };
 }

@@ -2,7 +2,8 @@
 import { addTo } from '../../base/multimap.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { inheritContext } from '../../client/schemas/subjectContext.ts';
-import { hasContent, type LinkedVersion } from '../../client/schemas/versionRegistrar.ts';
+import { hasContent } from '../../client/schemas/versionMetadata.ts';
+import type { LinkedVersion } from '../../client/schemas/versionRegistrar.ts';
 import { type DeclaredVersion, readDeclaredSchemas } from './declaredSchemas.ts';
 import type { AddNote } from './describeAsClusterFile.ts';
 import type { LoadedClusterFile } from './loadClusterFile.ts';
@@ -37,9 +38,10 @@ export async function selectVersions(
   /** The subjects to which the file may add versions. In the others, the project is ahead. */
   const current = new Map(read);
   for (const [subject, { matches }] of read) {
-    const newest = declared.get(subject)?.versions.slice(-1) ?? listOwn(subject);
-    if (newest.every((version) => matches.has(version))) continue;
-    current.delete(subject);
+    const own = declared.get(subject)?.versions ?? listOwn(subject);
+    if (own.every((version) => matches.has(version))) continue;
+    const newest = declared.has(subject) ? own.slice(-1) : own;
+    if (newest.some((version) => !matches.has(version))) current.delete(subject);
     note((l10n) => l10n.t("Kept the project's schema of {0}, which the registry lacks.", subject), subject);
   }
   const listWanted = (subject: string) => current.get(subject)?.versions ?? [];
@@ -53,7 +55,8 @@ export async function selectVersions(
   for (const version of [...declared.values()].flatMap(({ versions }) => versions)) {
     const saved = read.get(version.subject)?.matches.get(version);
     // An import would add a subject that the registry lacks, so such a version gets explicit references.
-    const renamed = saved && !version.references && usesOtherSubjects(saved) ? saved.references : undefined;
+    const isRenamed = saved && !version.references && usesOtherSubjects(saved, listWanted);
+    const renamed = isRenamed ? saved.references : undefined;
     for (const { target } of renamed ?? []) needed.add(target);
     addTo(lists, version.subject, {
       ...version,
@@ -86,12 +89,19 @@ export async function selectVersions(
   });
 }
 
-/** Returns true if a direct or indirect reference is not named like its subject, as an import would be. */
-function usesOtherSubjects(version: SavedVersion): boolean {
+/**
+ * Returns true if a direct or indirect reference is not named like its subject, as an import would be. The
+ * newer versions of each subject count too, because an import follows the references of the latest.
+ */
+function usesOtherSubjects(
+  version: SavedVersion,
+  listVersions: (subject: string) => readonly SavedVersion[],
+): boolean {
   const parents = new Set([version]);
   for (const { subject, references } of parents) {
     if (references.some(({ name, target }) => target.subject !== inheritContext(name, subject))) return true;
-    for (const { target } of references) parents.add(target);
+    for (const other of [...references.map(({ target }) => target), ...listVersions(subject)])
+      parents.add(other);
   }
   return false;
 }

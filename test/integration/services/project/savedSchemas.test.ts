@@ -14,7 +14,7 @@ import {
   RegistryError,
   type SubjectVersion,
 } from '../../../../src/client/schemas/registryService.ts';
-import { hasContent } from '../../../../src/client/schemas/versionRegistrar.ts';
+import { hasContent } from '../../../../src/client/schemas/versionMetadata.ts';
 import { startCluster } from '../../../../src/cluster/server/startCluster.ts';
 import { canonicalText } from '../../../../src/formats/schema/kinds.ts';
 import type { SchemaKind } from '../../../../src/formats/schema/schema.ts';
@@ -120,8 +120,9 @@ async function readSubjects({ registry }: Cluster) {
 async function saveAndCompare(original: Cluster, existing?: LoadedClusterFile) {
   const saved = await save(original, existing);
   assert.deepEqual(saved.notes, []);
-  assert.deepEqual(await readSubjects(await startFrom(saved.file)), await readSubjects(original));
-  return saved;
+  const copy = await startFrom(saved.file);
+  assert.deepEqual(await readSubjects(copy), await readSubjects(original));
+  return { ...saved, copy };
 }
 
 const referenceName = (kind: SchemaKind, type: string): string =>
@@ -206,6 +207,7 @@ const registration = fc.record({
     undefined,
     {},
     { properties: { owner: '' } },
+    { properties: { owner: 'shop' } },
     { tags: { '**.a': ['PII'] } },
   ),
   ruleSet: fc.constantFrom(undefined, undefined, {}, ruleSet),
@@ -222,44 +224,82 @@ const stepArbitrary = fc.oneof(
   },
   {
     weight: 1,
-    arbitrary: fc.record({ action: fc.constantFrom('merge' as const, 'merge' as const, 'replace' as const) }),
+    arbitrary: fc.record({ action: fc.constant('delete' as const), position: fc.nat(50) }),
+  },
+  {
+    weight: 2,
+    arbitrary: fc.record({
+      action: fc.constantFrom('merge' as const, 'merge' as const, 'replace' as const),
+      /** Continues with a cluster that starts from the saved file, which has other version numbers. */
+      restarts: fc.boolean(),
+    }),
   },
 );
 type Step = typeof stepArbitrary extends fc.Arbitrary<infer Value> ? Value : never;
 
+async function listVersions({ registry }: Cluster): Promise<readonly SubjectVersion[]> {
+  const versions = [];
+  for (const subject of await registry.subjects())
+    for (const number of await registry.versions(subject))
+      versions.push((await registry.version(subject, number)) ?? assert.fail(subject));
+  return versions;
+}
+
 /** Two subjects define each type, so that one reference name can lead to different subjects and versions. */
+async function registerStep(
+  cluster: Cluster,
+  kind: SchemaKind,
+  subjects: readonly string[],
+  step: Extract<Step, { action: 'register' }>,
+): Promise<void> {
+  const getTypeIndex = (subject: string): number => subjects.indexOf(subject) >> 1;
+  const subject = subjects[step.index] ?? assert.fail();
+  const versions = await listVersions(cluster);
+  const candidates = versions.filter((other) => getTypeIndex(other.subject) < getTypeIndex(subject));
+  const targets = step.targets.flatMap((number) => candidates[number % candidates.length] ?? []);
+  const used = new Map(targets.map((target) => [`T${getTypeIndex(target.subject)}`, target]));
+  const references = [...used].map(([type, target]) => ({
+    name: referenceName(kind, type),
+    subject: target.subject,
+    version: target.version,
+  }));
+  const text = formatSchema(kind, `T${getTypeIndex(subject)}`, step.revision, [...used.keys()]);
+  const { metadata, ruleSet } = step;
+  await cluster.registry.register(subject, { kind, text, references, metadata, ruleSet }).catch((error) => {
+    if (!(error instanceof RegistryError && error.failure === 'incompatible')) throw error;
+  });
+}
+
+/** A version that the file lists is not deleted, because the project would then be ahead. */
+async function deleteStep(cluster: Cluster, position: number, file?: LoadedClusterFile): Promise<void> {
+  const versions = await listVersions(cluster);
+  const used = new Set(versions.flatMap(({ references }) => references.map(({ subject }) => subject)));
+  const listed = Object.keys(file?.content.schemas ?? {});
+  const candidates = versions.filter(({ subject }) => !used.has(subject) && !listed.includes(subject));
+  const selected = candidates[position % candidates.length];
+  if (selected !== undefined) await cluster.registry.delete(selected.subject, selected.version, 'soft');
+}
+
 async function runSteps(
   kind: SchemaKind,
   subjects: readonly string[],
   steps: readonly Step[],
+  initialFile?: LoadedClusterFile,
 ): Promise<void> {
-  const original = await start();
-  const { registry } = original;
-  const registered: { readonly typeIndex: number; readonly version: SubjectVersion }[] = [];
-  let file: LoadedClusterFile | undefined;
+  let file = initialFile;
+  let cluster = await (file === undefined ? start() : startFrom(file));
   for (const step of steps) {
-    if (step.action === 'level') await registry.setLevel(subjects[step.index], step.level);
-    else if (step.action === 'register') {
-      const typeIndex = step.index >> 1;
-      const candidates = registered.filter((other) => other.typeIndex < typeIndex);
-      const targets = step.targets.flatMap((number) => candidates[number % candidates.length] ?? []);
-      const used = new Map(targets.map((target) => [`T${target.typeIndex}`, target.version]));
-      const references = [...used].map(([type, { subject, version }]) => ({
-        name: referenceName(kind, type),
-        subject,
-        version,
-      }));
-      const text = formatSchema(kind, `T${typeIndex}`, step.revision, [...used.keys()]);
-      const schema = { kind, text, references, metadata: step.metadata, ruleSet: step.ruleSet };
-      try {
-        registered.push({ typeIndex, version: await registry.register(subjects[step.index] ?? '', schema) });
-      } catch (error) {
-        if (!(error instanceof RegistryError && error.failure === 'incompatible')) throw error;
-      }
-    } else ({ file } = await saveAndCompare(original, step.action === 'merge' ? file : undefined));
+    if (step.action === 'level') await cluster.registry.setLevel(subjects[step.index], step.level);
+    else if (step.action === 'register') await registerStep(cluster, kind, subjects, step);
+    else if (step.action === 'delete') await deleteStep(cluster, step.position, file);
+    else {
+      const saved = await saveAndCompare(cluster, step.action === 'merge' ? file : undefined);
+      file = saved.file;
+      if (step.restarts) cluster = saved.copy;
+    }
   }
-  const last = await saveAndCompare(original, file);
-  assert.deepEqual((await save(original, last.file)).schemas, last.schemas);
+  const last = await saveAndCompare(cluster, file);
+  assert.deepEqual((await save(cluster, last.file)).schemas, last.schemas);
 }
 
 describe('the schemas of a saved cluster', () => {
@@ -271,6 +311,19 @@ describe('the schemas of a saved cluster', () => {
         fc.shuffledSubarray(subjectNames, { minLength: subjectCount, maxLength: subjectCount }),
         fc.array(stepArbitrary, { minLength: 15, maxLength: 30 }),
         (subjects, steps) => runSteps(kind, subjects, steps),
+      );
+      await fc.assert(property.afterEach(cleanUp), { numRuns: scaleRuns(8) });
+    });
+
+    it(`equal those of a generated ${kind} registry that began with the project's own files`, async () => {
+      const path = (type: string) => (kind === 'AVRO' ? `${type}.avsc` : referenceName(kind, type));
+      const files = [['T0'], ['T1', 'T0'], ['T2', 'T0', 'T1']].map(
+        ([type = '', ...used]) => [path(type), formatSchema(kind, type, 1, used)] as const,
+      );
+      const subjects = [referenceName(kind, 'T0'), 'a', referenceName(kind, 'T1'), 'b', 'c', 'd'];
+      const property = fc.asyncProperty(
+        fc.array(stepArbitrary, { minLength: 5, maxLength: 20 }),
+        async (steps) => runSteps(kind, subjects, steps, await write({ schemas: { c: path('T2') } }, files)),
       );
       await fc.assert(property.afterEach(cleanUp), { numRuns: scaleRuns(8) });
     });
@@ -375,6 +428,21 @@ describe('the schemas of a saved cluster', () => {
     assert.deepEqual((await planClusterFile(file, original)).changes, []);
   });
 
+  it('get a newer version that changes only the metadata next to a sensitive property', async () => {
+    const original = await start();
+    const registerOwner = (owner: string) => {
+      const metadata = { properties: { owner, token: 'hunter2' }, sensitive: ['token'] };
+      return register(original, ['Money'], 1, {}, { metadata });
+    };
+    await registerOwner('shop');
+    const first = await save(original);
+    await registerOwner('billing');
+    const { file } = await save(original, first.file);
+    const latest = await (await startFrom(file)).registry.version('Money', 'latest');
+    assert.deepEqual(latest?.metadata, { properties: { owner: 'billing' }, sensitive: ['token'] });
+    assert.deepEqual(await planClusterFile(file, original), { changes: [], notes: [] });
+  });
+
   describe("merged with the project's own files", () => {
     const files = [
       ['Bill.avsc', avro('Bill', 1, 'Money')],
@@ -414,6 +482,13 @@ describe('the schemas of a saved cluster', () => {
       await saveAndCompare(original, await write({ schemas: { bills: 'Bill.avsc' } }, files));
     });
 
+    it('get a newer version that refers to another subject than the import', async () => {
+      const { file, original } = await startProject();
+      await register(original, ['money-value', 'Money'], 1);
+      await register(original, ['bills', 'Bill'], 2, { Money: ['money-value', 1] });
+      await saveAndCompare(original, file);
+    });
+
     it('keep a subject that the registry lacks', async () => {
       const { schemas, notes } = await save(
         await start(),
@@ -421,6 +496,16 @@ describe('the schemas of a saved cluster', () => {
       );
       assert.deepEqual(schemas, { bills: 'Bill.avsc' });
       assert.deepEqual(notes, ["Kept the project's schema of bills, which the registry lacks."]);
+    });
+
+    it('name a subject whose own file was edited after a merge', async () => {
+      const file = await write({ schemas: { Money: 'Money.avsc' } }, files);
+      const original = await startFrom(file);
+      await register(original, ['Money'], 2);
+      const merged = await save(original, file);
+      project.writeProjectFiles(file.root, new Map([['Money.avsc', avro('Money', 3)]]));
+      const { notes } = await save(original, merged.file);
+      assert.deepEqual(notes, ["Kept the project's schema of Money, which the registry lacks."]);
     });
 
     it('keep an edited import', async () => {
