@@ -35,7 +35,7 @@ export interface TopicSample {
   /** A line of JSON, without a line ending. A side that has a schema is not encoded yet. */
   readonly line: string;
   readonly source: string;
-  /** The type's declaration or the PRODUCER block. */
+  /** The type's declaration, its schema file or the PRODUCER block. */
   readonly location?: CodeLocation | undefined;
   readonly notes: readonly string[];
   /** Those of `notes` that can quote field or type names from messages. */
@@ -176,10 +176,11 @@ async function draftFromDeclarations(
       notes: [],
     };
   const problems = 'failure' in loaded ? [`The topic's schema was not used. ${loaded.failure.message}`] : [];
+  const schemaStart = sample.schemaFile && { path: sample.schemaFile.path, line: 0 };
   return {
     text,
     source: toEnglish(label),
-    location: source?.declaration ?? source?.site,
+    location: source?.declaration ?? source?.site ?? schemaStart,
     notes: [...problems, ...notes.map(toEnglish)],
   };
 }

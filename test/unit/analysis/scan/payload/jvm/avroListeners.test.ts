@@ -46,6 +46,7 @@ describe('the sample for a listener of a generated Avro class', () => {
     const sample = await createSample({});
     assert.deepEqual(listFields(sample), ['cents']);
     assert.equal(sample.source, 'Suggested from order_placed.avsc');
+    assert.equal(sample.location?.path, 'avro/order_placed.avsc');
     assert.deepEqual([sample.text.valueFormat, sample.text.valueSchema], ['avro', 'avro/order_placed.avsc']);
   });
 
