@@ -31,6 +31,13 @@ export const allowedDifferences: readonly AllowedDifference[] = [
       '{"topic":"fees","partitions":2,"replicas":1,"messages":0,"exact":true}\n{"topic":"loans","partitions":1,"replicas":1,"messages":3,"exact":true}\n',
   },
   {
+    use: 'output of group, groups, wait, status, read, trace and MCP for a running group',
+    command: 'mask_fields source',
+    changelog: 'a publisher that has exited',
+    today:
+      '{"notice":"…","configs":{"cleanup.policy":"delete","min.insync.replicas":"1","retention.ms":"-1","segment.bytes":"16777216"},"publishers":[{"clientId":"eddy","library":"","isConnected":false,"writes":[{"topic":"loans","messageCount":3,"acks":-1,"lastSent":"9999-99-99T99:99:99.999Z"}],"reads":[]}],"groups":[{"groupId":"desk","state":"Stable","members":1,"topics":["loans"],"lag":0,"status":"caught-up"}],"schemas":{"key":{},"value":{}},"code":[{"act":"named","service":"library","at":"check.kafka:11"},{"act":"named","service":"library","at":"check.kafka:4"},{"act":"named","service":"library","at":"compose/compose.yaml:13"},{"act":"named","service":"library","at":"fresh.kafka:10"},{"act":"named","service":"library","at":"fresh.kafka:2"},{"act":"named","service":"library","at":"seed.kafka:2"}],"sample":{"source":"…","untrustedTypes":["lend","seed"],"notes":["…"],"untrustedMessage":{"value":{}}},"partitions":[{"partition":0,"leader":1,"replicas":[1],"isr":[1],"start":0,"end":3}]}\n',
+  },
+  {
     use: 'large numbers of a topic',
     command: 'topics --format json',
     changelog: '`eddy topics` counts',
