@@ -2,6 +2,7 @@
  * Chooses the encoders of a topic for which the user has selected none. The order of evidence is: the topic's
  * entry in `.eddy/schemas.json`, its subject, and its recent messages.
  */
+import { setTimeout as sleep } from 'node:timers/promises';
 import { decodeLosslessText } from '../../../formats/messages/bytes.ts';
 import type { SchemaInfo } from '../../../formats/messages/decoded.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
@@ -25,6 +26,7 @@ export interface PublishTopic extends EncoderContext {
 /** Fewer messages without a schema can be tests of a consumer's error handling. */
 const minPlainMessages = 5;
 const longBytes = 8;
+const registryGraceMs = 500;
 
 export class DefaultEncoders {
   readonly #target: PublishTopic;
@@ -47,14 +49,14 @@ export class DefaultEncoders {
     if (format !== undefined && format.name !== 'schema') return { format, isExplicit: false };
     if (hasSchemaEntry(choices, topic, side)) return await this.#load(side, format ?? topicSchemaRequest);
     if (this.#omitsId || findTopicChoice(choices, topic, side)?.frame === 'none') return undefined;
-    const [loaded, records] = await Promise.all([
-      loadEncoder({ ...topicSchemaRequest, topic, side }, this.#target),
-      this.#readSample(side),
-    ]);
+    const loading = loadEncoder({ ...topicSchemaRequest, topic, side }, this.#target);
+    const [isSlow, records] = await Promise.all([isRegistrySlow(loading), this.#readSample(side)]);
     const framed = records.filter((record) => this.#hasFrame(record, side));
+    if (isSlow && framed.length === 0 && (await this.#isPlainTopic('value'))) return undefined;
+    const loaded = await loading;
     if (loaded.failure !== undefined) return await this.#chooseWithoutSubject(side, loaded.failure, framed);
     const schema = loaded.encoder;
-    if (framed.length === 0 && (await this.#isPlainTopic(side, records))) {
+    if (framed.length === 0 && (await this.#isPlainTopic(side))) {
       const subject = `${topic}-${side}`;
       this.#target.onWarning(
         `The ${side}s are sent as text, like the recent ones in ${topic}. To use the subject ${subject}, add --${side}-schema ${subject}.`,
@@ -67,7 +69,8 @@ export class DefaultEncoders {
       isExplicit: false,
     };
     const hasOneType = schema.messages.length < 2 || findTopicChoice(choices, topic, side)?.message;
-    return hasOneType ? encoder : ((await this.#followMessages(side, framed)) ?? encoder);
+    if (hasOneType && side === 'value') return encoder;
+    return (await this.#followMessages(side, framed)) ?? encoder;
   }
 
   /** Returns true if the entry or the recent messages show a schema. It sends no request to the registry. */
@@ -85,13 +88,13 @@ export class DefaultEncoders {
     const { topic, l10n, onWarning } = this.#target;
     const records = await this.#readSample(side);
     if (failure.cause === 'registry') {
-      if (framed.length > 0) return rejectWith(failure.message);
+      if (framed.length > 0) return rejectFor(failure);
       if (records.length === 0 && side === 'value')
         onWarning(`Eddy could not check whether ${topic} has a schema. ${failure.message}`);
       return undefined;
     }
     const isMissing = failure.cause === 'noRegistry' || failure.toRegister !== undefined;
-    if (!isMissing) return rejectWith(failure.message);
+    if (!isMissing) return rejectFor(failure);
     // A dead-letter topic can have a few messages of any kind.
     if (framed.length <= records.length / 2) return undefined;
     const followed = await this.#followMessages(side, framed);
@@ -113,14 +116,17 @@ export class DefaultEncoders {
     const types = new Map<string, SchemaInfo>();
     for (const record of framed) {
       const decoded = await decoder.decode(record, side);
-      if (decoded?.json !== undefined && decoded.schema?.subject !== undefined)
-        types.set(decoded.schema.name ?? decoded.schema.subject, decoded.schema);
+      if (decoded?.json === undefined || decoded.schema?.subject === undefined) continue;
+      const name = decoded.schema.name ?? decoded.schema.subject;
+      if (!types.has(name)) types.set(name, decoded.schema);
     }
     const [type] = types.values();
     if (type === undefined) return undefined;
+    // The schema ID is a part of a key's bytes. With a newer ID, a tombstone would not delete its key.
+    const version = side === 'key' ? (type.version ?? 'latest') : 'latest';
     const encoder = await this.#load(side, {
       kind: type.kind,
-      origin: { type: 'subject', subject: type.subject, version: 'latest' },
+      origin: { type: 'subject', subject: type.subject, version },
       message: type.kind === 'PROTOBUF' ? type.name : undefined,
     });
     if (types.size === 1) return encoder;
@@ -130,15 +136,16 @@ export class DefaultEncoders {
 
   async #load(side: RecordSide, requested: RequestedSchema): Promise<PayloadEncoder> {
     const loaded = await loadEncoder({ ...requested, topic: this.#target.topic, side }, this.#target);
-    if (loaded.failure !== undefined) return rejectWith(loaded.failure.message);
+    if (loaded.failure !== undefined) return rejectFor(loaded.failure);
     const schema = loaded.encoder;
     return { format: { ...requested, name: 'schema', kind: schema.kind }, schema, isExplicit: false };
   }
 
   /** A team can register a schema only as documentation. Its consumers then cannot read a schema ID. */
-  async #isPlainTopic(side: RecordSide, records: readonly StoredRecord[]): Promise<boolean> {
+  async #isPlainTopic(side: RecordSide): Promise<boolean> {
+    const records = await this.#readSample(side);
     if (records.length < minPlainMessages) return false;
-    const own = await this.#target.service.listOwnRanges(this.#target.topic);
+    const own = await this.#target.service.listOwnRanges(this.#target.topic).catch(() => []);
     const isOwn = ({ partition, offset }: StoredRecord): boolean =>
       own.some((range) => range.partition === partition && range.start <= offset && offset < range.end);
     const others = records.filter((record) => !isOwn(record)).flatMap((record) => record[side] ?? []);
@@ -159,6 +166,15 @@ export class DefaultEncoders {
       bytes !== null && readFrame(side, bytes, record.headers, this.#target.registry?.idBytes) !== undefined
     );
   }
+}
+
+/** Returns true if the request is still pending when a topic without a schema should no longer wait. */
+export function isRegistrySlow(request: Promise<unknown>): Promise<boolean> {
+  return Promise.race([request.then(() => false), sleep(registryGraceMs, true, { ref: false })]);
+}
+
+function rejectFor({ message, cause }: EncoderFailure): PayloadEncoder {
+  return { ...rejectWith(message), hasRule: cause === 'rule' };
 }
 
 /** The encoder writes nothing, so its kind is arbitrary. */

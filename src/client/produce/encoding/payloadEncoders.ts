@@ -27,6 +27,8 @@ export interface PayloadEncoder {
   readonly isExplicit: boolean;
   /** The localized reason why the topic's schema cannot be chosen or used. New data is then rejected. */
   readonly problem?: string | undefined;
+  /** True if the problem is a rule, such as ENCRYPT. A hint to bypass it would cause a leak. */
+  readonly hasRule?: boolean;
 }
 
 export type PayloadEncoders = ReadonlyMap<RecordSide, PayloadEncoder>;
@@ -74,7 +76,7 @@ function isPlainString(format: DataFormat): boolean {
 
 /** Names the options that override the topic's encoder. */
 export function withHint(error: EncodingError, side: RecordSide, encoder: PayloadEncoder): EncodingError {
-  if (encoder.isExplicit) return error;
+  if (encoder.isExplicit || encoder.hasRule) return error;
   error.hint = `To send the ${side} unchanged, add --${side}-format string.`;
   if (encoder.format.name !== 'schema') return error;
   const option = encoder.schema?.messages.length

@@ -5,6 +5,7 @@
 
 import { isUtf8 } from 'node:buffer';
 import type { TextEncoding } from '../../../base/textEncoding.ts';
+import { decodeLosslessText } from '../../../formats/messages/bytes.ts';
 import { listUnknownColumns, readCsvMessages } from '../../../formats/messages/csv/csvRow.ts';
 import type { CsvTable } from '../../../formats/messages/csv/csvText.ts';
 import { inferTypes, type RowType, type TypedTable } from '../../../formats/messages/csv/csvTypes.ts';
@@ -156,9 +157,10 @@ class MessageReader {
     this.#options.onFormat?.('whole');
     const value = await this.#input.readWhole();
     if (value.length === 0) return [];
-    const { encoders, overrides = {} } = this.#options;
-    if (encoders?.get('value')?.isExplicit !== false || isJsonBytes(value))
-      return [this.#toValueMessage(value, 1)];
+    const { encoders, format, overrides = {} } = this.#options;
+    if (encoders?.get('value')?.isExplicit !== false) return [this.#toValueMessage(value, 1)];
+    const isDetectedText = format === undefined && decodeLosslessText(value) !== undefined;
+    if (isDetectedText || isJsonBytes(value)) return [this.#toValueMessage(value, 1)];
     // Other data is a finished payload, to which the topic's encoder does not apply.
     const keyEncoders = new Map([...encoders].filter(([side]) => side === 'key'));
     return [withLine(new OverridingEncoder(overrides, keyEncoders).encodePlain({ value }, 1), 1)];

@@ -6,6 +6,7 @@
 import { basename } from 'node:path';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
+import { isRegistrySlow } from '../../../client/produce/encoding/defaultEncoders.ts';
 import { topicSchemaRequest } from '../../../client/produce/encoding/topicEncoders.ts';
 import type {
   EncoderFailure,
@@ -15,7 +16,7 @@ import type {
   TopicEncoder,
 } from '../../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../../client/schemas/recentEncoders.ts';
-import { type RegistryService, withRegistryTimeout } from '../../../client/schemas/registryService.ts';
+import type { RegistryService } from '../../../client/schemas/registryService.ts';
 import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
 import { isTemplate } from '../../../formats/kafkaFile/producerText.ts';
 import { schemaExampleText } from '../../../formats/kafkaFile/schemaExample.ts';
@@ -46,9 +47,6 @@ export interface FormSchemas {
 }
 
 type Frame = Pick<DashboardFrame, 'connection' | 'post' | 'now'>;
-
-/** After this time, a topic that shows no schema does not wait for the registry. */
-const registryGraceMs = 500;
 
 export class DraftSchemas {
   readonly #frame: Frame;
@@ -103,8 +101,7 @@ export class DraftSchemas {
     const loading = this.#load(field).then(({ failure }) =>
       failure?.cause === 'registry' || failure?.cause === 'rule' ? failure : undefined,
     );
-    const early = await withRegistryTimeout(loading, registryGraceMs, '').catch(() => 'slow' as const);
-    if (early !== 'slow' && early?.cause !== 'registry') return early;
+    if (!(await isRegistrySlow(loading)) && (await loading)?.cause !== 'registry') return await loading;
     const showsSchema = await this.#deps.showsSchema(connection.service, field.topic, field.side);
     return showsSchema ? await loading : undefined;
   }

@@ -23,7 +23,7 @@ import { type FileApproval, fromStoredOptions, listRisks, toStoredOptions } from
 import { editFileOptions, pickEncoding, toOptionNames } from './fileOptions.ts';
 import { createEncoderContext } from './publishScope.ts';
 import { sendFile } from './sendFile.ts';
-import { ensurePeriod, getUnencodedLabel, noEncoders, planFile } from './topicEncoding.ts';
+import { ensurePeriod, getUnencodedLabel, loadFileEncoders, noEncoders } from './topicEncoding.ts';
 
 export interface FileDialogTarget extends FileTarget, Pick<DashboardProject, 'findPayloads'> {
   /** Opens a file at a zero-based line. Only an editor can. */
@@ -50,7 +50,7 @@ export async function publishOpenedFile(
 ): Promise<void> {
   const { service, topic } = target;
   const approval = last?.clusterId === service.profile.id ? last : undefined;
-  const encoders = approval?.isUnencoded ? noEncoders : (await planFile(target)).encoders;
+  const encoders = approval?.isUnencoded ? noEncoders : await loadFileEncoders(target);
   const limits = await fetchTopicLimits(service, topic);
   const options = fromStoredOptions(approval?.options ?? {});
   let settings = await previewAndPublish(target, file, { options, encoders, limits }, approval);

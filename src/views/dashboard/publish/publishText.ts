@@ -23,7 +23,7 @@ import {
 } from './publishFile.ts';
 import { readTopicShape } from './readTopicShape.ts';
 import { sendFile } from './sendFile.ts';
-import { noEncoders, offerUnencoded, planFile } from './topicEncoding.ts';
+import { loadFileEncoders, noEncoders, offerUnencoded } from './topicEncoding.ts';
 
 export interface TextSource {
   /** The name in errors and in the publish history. */
@@ -124,7 +124,7 @@ async function encodeValues(
   values: readonly TextValue[],
 ): Promise<readonly MessageToSend[] | undefined> {
   const { host } = target;
-  const { encoders } = await planFile(target);
+  const encoders = await loadFileEncoders(target);
   let messageNumber = 0;
   const encode = (selected: PayloadEncoders): readonly MessageToSend[] =>
     values.flatMap(({ text }, index) => {

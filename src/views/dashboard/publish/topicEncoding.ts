@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { PayloadEncoder, PayloadEncoders } from '../../../client/produce/encoding/payloadEncoders.ts';
-import { type PublishPlan, planPublishing } from '../../../client/produce/planPublishing.ts';
+import { planPublishing } from '../../../client/produce/planPublishing.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 import type { FileTarget } from './checkFile.ts';
 import { createEncoderContext } from './publishScope.ts';
@@ -10,10 +10,10 @@ import { createEncoderContext } from './publishScope.ts';
 export const noEncoders: PayloadEncoders = new Map();
 
 /** The warnings of the plan are omitted, because the preview names the encoders. */
-export async function planFile(target: FileTarget): Promise<PublishPlan> {
+export async function loadFileEncoders(target: FileTarget): Promise<PayloadEncoders> {
   const { service, topic, registry } = target;
   const context = await createEncoderContext(target, registry);
-  return await planPublishing({ ...context, service, topic, onWarning: () => {} }, { compression: 'auto' });
+  return (await planPublishing({ ...context, service, topic, onWarning: () => {} }, {})).encoders;
 }
 
 /** Shows an encoding error. Returns true if the user selects to publish the text unchanged. */

@@ -86,7 +86,8 @@ describe("Eddy's own messages", () => {
     await application.produce(createRecords(10, 'crc32'));
     await client.produce(createRecords(40, 'murmur2'));
     await close();
-    assert.equal(await detectPartitioner((await startOnDisk('data')).client, 'keyed', 6), 'crc32');
+    const { partitioner } = await detectPartitioner((await startOnDisk('data')).client, 'keyed', 6);
+    assert.equal(partitioner, 'crc32');
   });
 
   it('are removed by a reset, and with their topic', async () => {

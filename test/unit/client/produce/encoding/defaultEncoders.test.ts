@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { EncodingError, encodeTexts } from '../../../../../src/client/produce/encoding/payloadEncoders.ts';
 import type { PublishChoices } from '../../../../../src/client/produce/planPublishing.ts';
 import { RegistryError, type RegistryService } from '../../../../../src/client/schemas/registryService.ts';
 import { useTemporaryProjects } from '../../../services/project/compose/temporaryProject.ts';
@@ -97,6 +98,41 @@ describe('the schema of new JSON', () => {
     assert.match(warnings.join(), /could not check .* Denied/);
     assert.match(await publish('orders', failingRegistry, { recent: fromHex(order) }), /Denied/);
     assert.match(await publish('orders', failingRegistry, { root: withEntry('order.avsc') }), /Denied/);
+  });
+
+  it('does not wait for a silent registry if the applications send text', async () => {
+    const registry = { ...listedRegistry, version: () => new Promise<undefined>(() => {}) };
+    const recent = fromHex(plain, plain, plain, plain, plain);
+    assert.equal(await publish('orders', registry, { recent }), plain);
+  });
+
+  it('keeps the schema ID of the recent keys, although the subject has a newer version', async () => {
+    const registry: RegistryService = {
+      ...listedRegistry,
+      version: (subject, version) => listedRegistry.version(subject.replace('-key', '-value'), version),
+    };
+    const key = Buffer.from('000000000602', 'hex');
+    const encoders = await planEncoders({}, 'orders', registry, { recent: fromHex(order), key });
+    const { messages } = await readInput(`{"key":${line},"value":null}`, { encoders });
+    assert.deepEqual(Buffer.from(messages[0]?.key ?? []), key);
+  });
+
+  it('rejects a detected XML document, but not a payload that is binary or selected as a whole', async () => {
+    const xml = '<?xml version="1.0"?>\n<a>\n</a>\n';
+    assert.match(await publish('orders', listedRegistry, { input: xml }), /cannot be encoded/);
+    const encoders = await planEncoders({}, 'orders', listedRegistry);
+    const binary = Buffer.from(order, 'hex');
+    assert.deepEqual((await readInput(binary, { encoders })).messages[0]?.value, binary);
+    assert.equal(String((await readInput(xml, { encoders, format: 'whole' })).messages[0]?.value), xml);
+  });
+
+  it('suggests no option that would bypass a rule', async () => {
+    const registry = withRules({ domainRules: [{ name: 'mask', type: 'ENCRYPT' }] });
+    const encoders = await planEncoders({}, 'orders', registry);
+    assert.throws(
+      () => encodeTexts('', [line], encoders),
+      (error) => error instanceof EncodingError && error.hint === undefined,
+    );
   });
 
   it('is not needed for a tombstone or for bytes', async () => {

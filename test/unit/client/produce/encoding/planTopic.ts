@@ -11,6 +11,8 @@ export interface TopicState {
   readonly root?: string;
   /** The values of the recent messages. */
   readonly recent?: readonly Buffer[];
+  /** The key of each recent message. */
+  readonly key?: Buffer;
   /** True if Eddy has published them. */
   readonly isOwn?: boolean;
   onWarning?(text: string): void;
@@ -28,13 +30,13 @@ export async function planEncoders(
 export async function createTarget(
   topic: string,
   registry: RegistryService | undefined,
-  { root, recent = [], isOwn = false, onWarning = () => {} }: TopicState = {},
+  { root, recent = [], key, isOwn = false, onWarning = () => {} }: TopicState = {},
 ): Promise<PublishTopic> {
   const records = recent.map((value, offset) => ({
     topic,
     partition: 0,
     offset,
-    key: null,
+    key: key ?? null,
     value,
     headers: [],
   }));
