@@ -82,7 +82,7 @@ describe('the same input in every front end', () => {
     return `exit code ${code}: ${stderr}`;
   }
 
-  const dashboard: Way = async (topic, { text, fileName = 'input.jsonl' }) => {
+  const dashboard: Way = async (topic, { text, fileName = 'input.jsonl', options }) => {
     const cluster = { ...profile(), schemaRegistry: { url: registry.url } };
     const { session, host, getOutput } = (
       await fixture.open(cluster, { folder, allowsWrites: true })
@@ -94,7 +94,16 @@ describe('the same input in every front end', () => {
       sizeBytes: bytes.length,
       read: () => Readable.from([bytes]),
     });
-    host.confirm = async ({ actions }) => actions.find((action) => /^Publish( Anyway)?$/.test(action));
+    const labels = [...(options?.preview ?? [])];
+    host.confirm = async ({ actions }) => {
+      const label = labels.shift();
+      return actions.find((action) => (label ? action === label : /^Publish( Anyway)?$/.test(action)));
+    };
+    host.pick = async (entries) => {
+      const label = labels.shift();
+      for (const entry of entries) if ('value' in entry && entry.label === label) return entry.value;
+      return undefined;
+    };
     await session.receive({ type: 'ready', view: 'publish' });
     await session.receive({ type: 'publishFile', topic });
     return getOutput();
@@ -169,7 +178,7 @@ describe('the same input in every front end', () => {
   for (const input of publishInputs)
     it(input.title, async () => {
       const ways = [fileArgument];
-      if (input.options === undefined) ways.push(dashboard);
+      if (input.options === undefined || input.options.preview !== undefined) ways.push(dashboard);
       if (!input.needsFileName) ways.push(standardInput);
       if (input.messages !== undefined) ways.push(mcpTool);
       await Promise.all(ways.map((way) => check(way, input)));

@@ -26,8 +26,12 @@ export interface PublishInput {
   readonly needsFileName?: boolean;
   /** The argument of the MCP tool, which takes no files. */
   readonly messages?: readonly object[];
-  /** The options of the command line, and the same as arguments of the MCP tool. */
-  readonly options?: { readonly flags: readonly string[]; readonly mcp?: object };
+  /** The same options for the command line, for the MCP tool, and as the labels to select in the preview. */
+  readonly options?: {
+    readonly flags: readonly string[];
+    readonly mcp?: object;
+    readonly preview?: readonly string[];
+  };
   /** The new messages, or the reason why nothing is sent. */
   readonly expected: readonly StoredMessage[] | RegExp;
 }
@@ -318,6 +322,7 @@ const overrides: readonly PublishInput[] = [
     options: {
       flags: ['--key-format', 'string', '--value-format', 'string'],
       mcp: { keyFormat: 'string', valueFormat: 'string' },
+      preview: ['Publish Without Encoding'],
     },
     expected: [{ key: 'a', value: '{"price":7}' }],
   },
@@ -325,7 +330,11 @@ const overrides: readonly PublishInput[] = [
     title: 'foreign schema IDs on purpose',
     subjects: { value: 'Ticket' },
     ...asLines(foreignTicket),
-    options: { flags: ['--no-map-schema-ids'], mcp: { mapSchemaIds: false } },
+    options: {
+      flags: ['--no-map-schema-ids'],
+      mcp: { mapSchemaIds: false },
+      preview: ['Options…', 'Schema IDs', 'Keep the exported IDs'],
+    },
     expected: [{ key: 'a', value: hex('00 00000001 0e') }],
   },
   {
