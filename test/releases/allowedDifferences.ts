@@ -24,6 +24,20 @@ export const allowedDifferences: readonly AllowedDifference[] = [
     advice: /--no-schema-id/,
   },
   {
+    use: "publish with a schema file that the project's registry has",
+    command: 'eddy publish typed && bytes typed',
+    changelog: 'encodes new data with the topic',
+    today:
+      '1 message sent to typed\n0:0 9999999999999 key(-1)= value(1)=\\x06 headers=\n0:1 9999999999999 key(-1)= value(6)=\\x00\\x00\\x00\\x00\\x01\\x08 headers=\n',
+  },
+  {
+    use: "publish with a schema file that the project's registry has",
+    command: '--value-schema loan.avsc && bytes typed',
+    changelog: 'encodes new data with the topic',
+    today:
+      '1 message sent to typed\n0:0 9999999999999 key(-1)= value(1)=\\x06 headers=\n0:1 9999999999999 key(-1)= value(6)=\\x00\\x00\\x00\\x00\\x01\\x08 headers=\n0:2 9999999999999 key(-1)= value(6)=\\x00\\x00\\x00\\x00\\x01\\x0a headers=\n',
+  },
+  {
     use: 'list topics',
     command: 'topics --format json',
     changelog: '`eddy topics` counts',
