@@ -38,6 +38,12 @@ export const allowedDifferences: readonly AllowedDifference[] = [
       '1 message sent to typed\n0:0 9999999999999 key(-1)= value(1)=\\x06 headers=\n0:1 9999999999999 key(-1)= value(6)=\\x00\\x00\\x00\\x00\\x01\\x08 headers=\n0:2 9999999999999 key(-1)= value(6)=\\x00\\x00\\x00\\x00\\x01\\x0a headers=\n',
   },
   {
+    use: 'use the schema of schemas.json',
+    command: 'eddy publish loans && bytes loans',
+    changelog: 'encodes new data with the topic',
+    today: '1 message sent to loans\n0:0 9999999999999 key(-1)= value(1)=\\x06 headers=\n',
+  },
+  {
     use: 'list topics',
     command: 'topics --format json',
     changelog: '`eddy topics` counts',
