@@ -38,6 +38,11 @@ const unusualRatio = 2.5;
 const westernConfidence = 0.005;
 /** A few accented letters give an unrelated encoding a confidence up to this value. */
 const noiseConfidence = 0.03;
+/** Almost all bytes are valid Windows-1251, so it remains when damaged text rules out the others. */
+const minCyrillicConfidence = 0.05;
+/** Three short names. Fewer Chinese characters can all be Hangul in EUC-KR. */
+const minKoreanSyllables = 6;
+const maxHanjaShare = 0.1;
 const maxEvidenceBytes = 64 * 1024;
 const maxExaminedBytes = 2 ** 20;
 
@@ -52,22 +57,55 @@ export interface EncodingGuess {
 export function guessEncoding(blocks: Iterable<Buffer>): EncodingGuess {
   const phrases = [...listPhrases(blocks)];
   const evidence = collectEvidence(phrases);
-  if (isDamagedUtf8(Buffer.from(phrases.join('\n'), 'latin1').toString()))
-    return { encodings: ['utf8'], evidence };
+  if (isDamagedUtf8(phrases.join('\n'))) return { encodings: ['utf8'], evidence };
+  const likely = listLikelyEncodings(evidence);
+  const usual = likely.filter((encoding) => usualEncodings.includes(encoding));
+  const [best = 'windows1252', ...others] = new Set([...usual, ...likely]);
+  if (best === 'windows1252') others.push(...listRivalsInCapitals(evidence));
+  return { encodings: [best, ...new Set(others)], evidence };
+}
+
+function listLikelyEncodings(evidence: Buffer): readonly TextEncoding[] {
   const scored = scoreEncodings(evidence);
   const extended = scored.some(({ encoding }) => encoding === 'euckr') ? [] : scoreExtendedKorean(evidence);
-  const results = [...scored, ...extended].sort((left, right) => right.confidence - left.confidence);
+  const results = [...scored, ...extended]
+    .filter(({ encoding, isCommon }) => isCommon || !splitsLatinWords(iconv.decode(evidence, encoding)))
+    .sort((left, right) => right.confidence - left.confidence);
   const leader = results.find(({ isCommon }) => isCommon);
-  if (leader === undefined) return { encodings: ['windows1252'], evidence };
+  if (leader === undefined) return [];
+  // The scores of a few Korean and Chinese words overlap. Chinese that is read as EUC-KR has some Hanja.
+  const koreanText = iconv.decode(evidence, 'euckr');
+  const syllableCount = koreanText.match(/\p{Script=Hangul}/gu)?.length ?? 0;
+  const hanjaCount = koreanText.match(/\p{Script=Han}/gu)?.length ?? 0;
+  const mayBeChinese = hanjaCount > syllableCount * maxHanjaShare;
+  const isWeakCyrillic = leader.encoding === 'windows1251' && leader.confidence < minCyrillicConfidence;
+  const isWeak = isWeakCyrillic || (leader.encoding === 'euckr' && mayBeChinese);
   const isLikely = ({ encoding, confidence, isCommon }: ScoredEncoding): boolean => {
     if (!isCommon) return confidence > Math.max(leader.confidence * clearRatio, noiseConfidence);
     const isPreferred = usualEncodings.includes(encoding) && !usualEncodings.includes(leader.encoding);
-    return confidence * (isPreferred ? unusualRatio : clearRatio) >= leader.confidence;
+    return confidence * (isPreferred || isWeak ? unusualRatio : clearRatio) >= leader.confidence;
   };
   const likely = results.filter(isLikely).map(({ encoding }) => encoding);
-  const usual = likely.filter((encoding) => usualEncodings.includes(encoding));
-  const [best = leader.encoding, ...others] = new Set([...usual, ...likely]);
-  return { encodings: [best, ...others], evidence };
+  if (likely.includes('euckr') && !mayBeChinese && syllableCount >= minKoreanSyllables) return ['euckr'];
+  return isWeakCyrillic ? [...likely, 'windows1252'] : likely;
+}
+
+/** jschardet cannot distinguish the Latin code pages by capital letters, so it scores them in lower case. */
+function listRivalsInCapitals(evidence: Buffer): readonly TextEncoding[] {
+  if (/[a-z]/.test(evidence.toString('latin1'))) return [];
+  const score = (encoding: TextEncoding): number => {
+    const locale = encoding === 'windows1254' ? 'tr' : 'en';
+    const lowerCase = iconv.encode(iconv.decode(evidence, encoding).toLocaleLowerCase(locale), encoding);
+    return scoreEncodings(lowerCase).find((result) => result.encoding === encoding)?.confidence ?? 0;
+  };
+  const threshold = Math.max(score('windows1252') * clearRatio, noiseConfidence);
+  return (['windows1250', 'windows1254'] as const).filter((encoding) => score(encoding) > threshold);
+}
+
+/** Returns true if letters of another script occur only inside Latin words, as in "Arsinoι". */
+function splitsLatinWords(text: string): boolean {
+  const foreignWords = text.match(/\p{L}+/gu)?.filter((word) => /\P{Script=Latin}/u.test(word)) ?? [];
+  return foreignWords.length > 0 && foreignWords.every((word) => /[a-z]/i.test(word));
 }
 
 interface ScoredEncoding {
@@ -143,8 +181,14 @@ function* listPhrases(blocks: Iterable<Buffer>): Generator<string> {
   }
 }
 
-/** Returns true if the text has many valid multi-byte characters, and only a few invalid bytes. */
-function isDamagedUtf8(text: string): boolean {
+/**
+ * Returns true if the text has many valid multi-byte characters, and only a few invalid bytes.
+ * @param bytes one character per byte
+ */
+function isDamagedUtf8(bytes: string): boolean {
+  // Encoded replacement characters are valid, and show an earlier conversion to UTF-8.
+  if (bytes.includes('\xef\xbf\xbd\xef\xbf\xbd')) return true;
+  const text = Buffer.from(bytes, 'latin1').toString();
   const validCount = text.match(/[^\0-\x7f\uFFFD]/gu)?.length ?? 0;
   const invalidCount = text.match(/\uFFFD/g)?.length ?? 0;
   return validCount > 2 * invalidCount;

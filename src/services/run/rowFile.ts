@@ -6,6 +6,11 @@
 import { basename, resolve } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
 import type { Localizer } from '../../base/localizer.ts';
+import {
+  checkDecoded,
+  chooseEncoding,
+  UnclearEncodingError,
+} from '../../client/produce/input/inputEncoding.ts';
 import { readCsvObjects } from '../../formats/messages/csv/csvObjects.ts';
 import { findCsvTable } from '../../formats/messages/csv/csvText.ts';
 import { detectFileLayout, formatOfName, toInputSample } from '../../formats/messages/input/fileLayout.ts';
@@ -54,12 +59,15 @@ export async function readRowFile(path: string, { folder, root, l10n }: FileAcce
   const rows = { length: 0, [Symbol.iterator]: () => readRows(text) };
   let first: JsonNode | undefined;
   try {
+    if (file.isGuessed) checkDecoded([text], chooseEncoding([file.bytes], 1), 1);
     if (isDocument) readRows = await openDocumentRows(text);
     for (const { data } of rows) {
       first ??= data;
       if (++rows.length % rowsPerSlice === 0) await pause();
     }
   } catch (error) {
+    if (error instanceof UnclearEncodingError)
+      return { failure: l10n.t('The encoding of {0} is not clear. Save the file in UTF-8.', basename(path)) };
     if (!(error instanceof LineError)) throw error;
     return { failure: `${basename(path)}:${error.line}: ${error.localize(l10n)}` };
   }

@@ -1,10 +1,14 @@
 /** Reads a text file that a `.kafka` file depends on, and detects its encoding. */
 import { readFile, stat } from 'node:fs/promises';
-import { decodeText } from '../../base/decodeText.ts';
+import { type DecodedText, decodeText } from '../../base/decodeText.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { isInsideRoot } from '../../client/schemas/schemaFile.ts';
 
 const maxMegabytes = 20;
+
+export interface TextFile extends DecodedText {
+  readonly bytes: Buffer;
+}
 
 /**
  * Returns the text of a file, or a localized error message.
@@ -14,7 +18,7 @@ export async function readTextFile(
   path: string,
   root: string | undefined,
   l10n: Localizer,
-): Promise<{ readonly text: string } | { readonly failure: string }> {
+): Promise<TextFile | { readonly failure: string }> {
   try {
     if (!(await isInsideRoot(path, root))) {
       return {
@@ -30,8 +34,10 @@ export async function readTextFile(
         failure: l10n.t('{0} is larger than {1} MB. Split it into several files.', path, maxMegabytes),
       };
     }
-    const decoded = stats.isFile() ? decodeText(await readFile(path)) : undefined;
-    return decoded ?? { failure: l10n.t('{0} is not a text file. Save it as text in UTF-8.', path) };
+    const bytes = stats.isFile() ? await readFile(path) : undefined;
+    const decoded = bytes && decodeText(bytes);
+    if (bytes !== undefined && decoded !== undefined) return { ...decoded, bytes };
+    return { failure: l10n.t('{0} is not a text file. Save it as text in UTF-8.', path) };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     return { failure: code === 'ENOENT' ? l10n.t('{0} does not exist. Check the path.', path) : message };

@@ -8,7 +8,7 @@ import type { Localizer } from '../../../base/localizer.ts';
 import { truncateText } from '../../../formats/kafkaFile/syntax.ts';
 import { findObjectTable } from '../../../formats/messages/csv/csvObjects.ts';
 import { findMessageTable, hasKeyColumn, listUnknownColumns } from '../../../formats/messages/csv/csvRow.ts';
-import { type CsvTable, nameColumns } from '../../../formats/messages/csv/csvText.ts';
+import { type CsvTable, findCsvTable, nameColumns } from '../../../formats/messages/csv/csvText.ts';
 import { detectCompression } from '../../../formats/messages/formats/detectCompression.ts';
 import { isConsumerOutput } from '../../../formats/messages/input/consoleLineReader.ts';
 import { detectPayloadKind } from '../../../formats/messages/input/detectPayloadKind.ts';
@@ -173,6 +173,8 @@ export function chooseTable(
     if (unknown.length === 0 || hasKeyColumn(table)) {
       const ambiguous = [...unknown, ...listAmbiguousFields(table.names.map((name) => name.toLowerCase()))];
       if (ambiguous.length > 0) throw new AmbiguousFieldsError(table.header.line, ambiguous, 'csv-messages');
+      if (mayBeDataRow(table, text))
+        throw new AmbiguousFieldsError(table.header.line, table.names, 'csv-messages');
       return { table, hasMessages: true };
     }
   }
@@ -184,6 +186,13 @@ export function chooseTable(
     1,
     'A CSV file needs a first line that names its columns. A name cannot look like data, such as a number or an ID.',
   );
+}
+
+/** Returns true if the header can also be a row of a table that starts above it. */
+function mayBeDataRow({ header, names, separator, hasTitle }: CsvTable, text: LargeText): boolean {
+  if (!hasTitle) return false;
+  const firstWide = findCsvTable(text, (cells) => cells.length >= Math.max(names.length, 2));
+  return firstWide?.separator === separator && firstWide.header.line < header.line;
 }
 
 /** @throws {LineError} if the first item is ambiguous, or is the only one that is not a message */

@@ -23,13 +23,20 @@ export function detectPayloadKind(head: Uint8Array, sample: string): PayloadKind
   // Binary data can be valid UTF-16 by chance. It has no byte order mark, and its line feeds do not decode.
   const losesLineFeeds = !sample.includes('\n') && head.subarray(0, -1).includes(0x0a);
   const isFalseUtf16 = losesLineFeeds && head.includes(0) && (head[0] ?? 0) < 0xfe;
-  if (isProtobufString || isFalseUtf16 || binaryCharacter.test(text)) return 'binary';
+  if (isProtobufString || isFalseUtf16 || hasBinaryCharacters(text)) return 'binary';
   // MessagePack with only strings has no control characters.
   if (isLikelyMessagePack(head)) return 'binary';
   // One document per line can have lines that exceed the examined length.
   const [firstLine = '', secondLine = ''] = sample.trimStart().split('\n', 2);
   if (firstLine.length >= maxExaminedLength && secondLine.startsWith(firstLine.slice(0, 3))) return undefined;
   return sample.trim().includes('\n') && checkXml(text.trim()) !== undefined ? 'xml' : undefined;
+}
+
+/** A terminal's log can have bells and backspaces. Unlike Protobuf, it starts with text and has whole lines. */
+function hasBinaryCharacters(text: string): boolean {
+  const hasWholeLines = text.endsWith('\n') && text.indexOf('\n') < text.length - 1;
+  const isLog = hasWholeLines && !text.startsWith('\n') && !text.startsWith('\b');
+  return binaryCharacter.test(isLog ? text.replaceAll('\x07', '').replaceAll('\b', '') : text);
 }
 
 /**

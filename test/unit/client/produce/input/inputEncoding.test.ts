@@ -20,6 +20,9 @@ describe('a message file in a legacy encoding', () => {
     ['cp949', Array.from({ length: 30 }, (_item, row) => `주문 ${'ABC'.repeat(row)}`)],
     ['cp949', ['강남 커피샾', '배송이 완료되었습니다', '가격은 5€']],
     ['windows1252', ['PROMOÇÃO', 'AÇÚCAR', 'PÃO']],
+    ['cp949', ['채준호', '염규리', '동채민']],
+    ['cp949', ['속초군', '밀양군', '용산구']],
+    ['windows1252', ['HYÈRES', 'MÉRIGNAC', 'PARIS']],
     ['windows1252', ['Müller', 'Köln', 'Straße']],
     ['windows1252', ['£5', '21°C', 'it’s']],
     ['shiftjis', ['東京の倉庫', 'ご注文ありがとうございます', '表示']],
@@ -37,6 +40,10 @@ describe('a message file in a legacy encoding', () => {
   for (const [encoding, values, candidate] of [
     ['euckr', ['홍길동'], 'EUC-KR ("홍길동")'],
     ['windows1250', ['Łódź', 'Zamówienie zostało wysłane', 'Książka'], 'Windows-1250 ("Łódź")'],
+    ['windows1250', ['ŁÓDŹ', 'ZAMÓWIENIE ZOSTAŁO WYSŁANE', 'KSIĄŻKA'], 'Windows-1250 ("ŁÓDŹ")'],
+    ['windows1254', ['TEKİRDAĞ', 'SİPARİŞ ALINDI', 'ÖDEME BAŞARILI'], 'Windows-1254 ("TEKİRDAĞ")'],
+    ['gbk', ['任俊熙', '覃国琴', '许俊熙'], 'GBK ("任俊熙")'],
+    ['shiftjis', ['西原 貞子', '南 進', '石崎 隆'], 'Shift-JIS ("西原 貞子")'],
     ['windows1253', ['Αθήνα', 'Θεσσαλονίκη', 'Πάτρα'], 'Windows-1253 ("Αθήνα")'],
   ] as const)
     it(`sends nothing for ${values[0]} until the encoding is given`, async () => {
@@ -46,6 +53,19 @@ describe('a message file in a legacy encoding', () => {
       assert.ok(doubt.error.includes('--encoding') && doubt.error.includes(candidate), doubt.error);
       assert.deepEqual(await read(bytes, { fileName: 'a.csv', encoding }), { values, error: '' });
     });
+
+  it('does not read damaged text as Cyrillic', async () => {
+    const readCell = (cell: string) =>
+      read(Buffer.from(`key,value\n1,${cell}\n`, 'latin1'), { fileName: 'a.csv' });
+    assert.match(
+      (await readCell('Andr\xcc\xa9 \xf7 Tom\xcc\xc1\x81\xc1')).error,
+      /The encoding is not clear/,
+    );
+    assert.equal(
+      (await readCell('C\xef\xbf\xbd\xef\xbf\xbdte d\xef\xbf?')).error,
+      '2 This is not valid UTF-8.',
+    );
+  });
 
   it('converts plain lines from a given encoding, also if they are valid UTF-8 or a chunk splits them', async () => {
     const bytes = iconv.encode('치킨\n', 'cp949');

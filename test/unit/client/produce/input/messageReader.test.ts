@@ -120,6 +120,14 @@ describe('message files in CSV', () => {
     assert.deepEqual(await read('a.csv', 'sep=^\r\nkey^value\r\na^1,5'), ['3 a=1,5']);
   });
 
+  it('rejects a header of messages that can be a row of another table', async () => {
+    const table = 'name,kind\nkey,value\nport,number\n';
+    const readTable = (format?: 'values' | 'csv-messages') => readInput(table, { fileName: 'a.csv', format });
+    assert.match((await readTable()).error, /^2 This can be a message or a row of data/);
+    assert.equal(String((await readTable('values')).messages[0]?.value), '{"name":"key","kind":"value"}');
+    assert.equal(String((await readTable('csv-messages')).messages[0]?.value), 'number');
+  });
+
   it('skips a title with a warning', async () => {
     const text = 'Orders, May;;\n;;\nkey;value\na;1';
     assert.deepEqual(await read('a.csv', text), ['4 a=1']);

@@ -57,10 +57,21 @@ describe('the format whole', () => {
 });
 
 describe('the detection of one payload', () => {
+  it('reads the lines of a log with a bell and a backspace', async () => {
+    const lines = ['started\x07', '10%\b\b\b20%'];
+    const { messages } = await readInput(`${lines.join('\n')}\n`);
+    assert.deepEqual(
+      messages.map(({ value }) => String(value)),
+      lines,
+    );
+  });
+
   const payloads: Readonly<Record<string, Input>> = {
     'binary Protobuf': protobuf,
     'binary Protobuf with only a string': `\n$${'a'.repeat(36)}`,
     'binary Protobuf that starts like text': `\n$${'a'.repeat(36)}\n\x03abc`,
+    'Protobuf with only a number': '\b\n',
+    'Protobuf that has a line feed as its first and last byte': '\n\x07parcels\b\n',
     'MessagePack with a line feed': Buffer.from('81a46e6f7465a3610a62', 'hex'),
     'binary data that is not UTF-8': Buffer.from('0000000007ff0afe', 'hex'),
     'binary data that ends with a line feed': '\x10\n',
