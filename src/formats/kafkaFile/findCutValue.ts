@@ -1,5 +1,5 @@
-/** Finds a value that a Markdown heading has cut short, because each line that starts with `###` ends a block. */
-import { isJson } from '../messages/json/jsonDocument.ts';
+/** Finds a value that a Markdown heading has cut short. Each line that starts with `###` ends a block. */
+import { tryParseJson } from '../../base/tryParseJson.ts';
 import {
   createProblem,
   findPragma,
@@ -43,5 +43,5 @@ function isJsonTemplate(text: string): boolean {
     json += `${text.slice(end, call.start)}1`;
     end = call.end;
   }
-  return isJson(json + text.slice(end));
+  return tryParseJson(json + text.slice(end)) !== undefined;
 }

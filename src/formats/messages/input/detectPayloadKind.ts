@@ -32,7 +32,7 @@ export function detectPayloadKind(head: Uint8Array, sample: string): PayloadKind
   return sample.trim().includes('\n') && checkXml(text.trim()) !== undefined ? 'xml' : undefined;
 }
 
-/** A terminal's log can have bells and backspaces. Unlike Protobuf, it starts with text and has whole lines. */
+/** A log can have bells and backspaces. Unlike Protobuf, it starts with text and has whole lines. */
 function hasBinaryCharacters(text: string): boolean {
   const hasWholeLines = text.endsWith('\n') && text.indexOf('\n') < text.length - 1;
   const isLog = hasWholeLines && !text.startsWith('\n') && !text.startsWith('\b');

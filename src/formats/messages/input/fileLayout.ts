@@ -91,7 +91,7 @@ export function detectStreamLayout(sample: InputSample): FileLayout {
   return !/^[[{]/.test(first) && hasMessageHeader(sample.text) ? 'csv' : 'text';
 }
 
-/** Returns true if the first line names a key and a value, or several columns that all belong to a message. */
+/** Returns true if the first line names a key and a value, or only several columns of a message. */
 function hasMessageHeader(text: string): boolean {
   const table = findMessageTable(text);
   if (table === undefined || table.hasTitle) return false;

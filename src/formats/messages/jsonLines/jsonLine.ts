@@ -153,7 +153,7 @@ export function isDroppedField(name: string, fields: FieldNames): boolean {
   return !fields.has('partition') || !fields.has('offset');
 }
 
-/** Returns true if a field can belong to a message as well as to a row of data, such as a sensor's reading. */
+/** Returns true if a field can belong to a message as well as to a row of data, such as a measurement. */
 export function isAmbiguousField(name: string, fields: FieldNames): boolean {
   if (name === 'size' || name === 'transaction') return !fields.has('offset') || !describesMessage(fields);
   return (name === 'timestamp' || name === 'offset' || name === 'topic') && !describesMessage(fields);
