@@ -229,6 +229,16 @@ describe("the writer's schema", () => {
       assert.deepEqual(Object.keys(result), ['base64']);
     });
 
+    it('reads bytes that only look like a frame without one, unless the entry requires a frame', async () => {
+      const numbers = ['a', 'b', 'c', 'd'];
+      const file = save({ ...base, id: 4, text: writeSchema('AVRO', 'Parcel', { ...layout, numbers }) });
+      const stored = record(0, { value: Uint8Array.of(0, 0, 0, 0, 2) });
+      const registry = new MemoryRegistry([]);
+      const unframed = { state: 'NONE', a: 0, b: 0, c: 0, d: 1 };
+      assert.deepEqual(await read(registry, { entry: { file } }, stored), unframed);
+      assert.notDeepEqual(await read(registry, { entry: { file, frame: 'confluent' } }, stored), unframed);
+    });
+
     it("lets the user force another message of the entry's file", async () => {
       const text = writeSchema('PROTOBUF', 'Parcel', { ...layout, position: 1 });
       const schema = { ...base, kind: 'PROTOBUF', id: 3, subject: 'depot.Parcel', text } as const;
