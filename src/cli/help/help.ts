@@ -137,7 +137,7 @@ ${formatList}
 For reading, also: auto (detect from a sample), bytes (do not decode), protobuf-raw (field numbers),
 windowed, session-windowed, windowed-changelog (each also with a format, as in windowed(long)),
 consumer-offsets, transaction-state, json (objects instead of strings in --format json),
-connect-json (json with the decimals and dates of Kafka Connect and Debezium), gzip (unpack up to 16 MB).
+connect-json (json with the decimals and dates of Kafka Connect and Debezium), gzip (unpack up to 16 MiB).
 Filters and text on a terminal use auto by default. Other output uses only the formats from options or
 .eddy/schemas.json.
 

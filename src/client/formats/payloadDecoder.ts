@@ -169,7 +169,7 @@ export class PayloadDecoder {
       content = unpackPayload(bytes);
     } catch (error) {
       if (errorCode(error) === 'ERR_BUFFER_TOO_LARGE')
-        return { reason: l10n.t('The {0} data unpacks to more than {1} MB.', compression, maxUnpackedMb) };
+        return { reason: l10n.t('The {0} data unpacks to more than {1} MiB.', compression, maxUnpackedMb) };
       // Other data may be intact: a hash that starts like zlib, or a variant that Eddy cannot unpack.
       if (compression !== 'gzip') return undefined;
       return { reason: l10n.t('The gzip data is damaged: {0}.', errorMessage(error)) };

@@ -138,7 +138,7 @@ export class RecordDecoder {
     const compression = decoder.findCompression(record);
     if (compression && budget.remainingBytes <= 0) {
       const reason = l10n.t(
-        'The {0} data of this batch unpacks to more than {1} MB. Read fewer messages at a time.',
+        'The {0} data of this batch unpacks to more than {1} MiB. Read fewer messages at a time.',
         compression,
         maxUnpackedBatchMb,
       );

@@ -31,7 +31,7 @@ export async function readTextFile(
     const stats = await stat(path);
     if (stats.size > maxMegabytes * 2 ** 20) {
       return {
-        failure: l10n.t('{0} is larger than {1} MB. Split it into several files.', path, maxMegabytes),
+        failure: l10n.t('{0} is larger than {1} MiB. Split it into several files.', path, maxMegabytes),
       };
     }
     const bytes = stats.isFile() ? await readFile(path) : undefined;

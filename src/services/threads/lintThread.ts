@@ -179,7 +179,7 @@ export class LintThread {
       this.#fail(
         worker,
         isOutOfMemory
-          ? new LimitExceededError(`the linter needed more than ${maxHeapMb} MB of memory`)
+          ? new LimitExceededError(`the linter needed more than ${maxHeapMb} MiB of memory`)
           : error,
       );
     });

@@ -131,7 +131,7 @@ export class InputText {
       sizeBytes += block.length;
       if (sizeBytes > maxWholeMb * 2 ** 20) {
         const template =
-          'The input is larger than {0} MB, which is the limit for one message. Split it first.';
+          'The input is larger than {0} MiB, which is the limit for one message. Split it first.';
         throw new LineError(1, template, maxWholeMb);
       }
       blocks.push(block);
@@ -216,7 +216,7 @@ export class InputText {
       isValidUtf8 &&= isUtf8(block);
       if (this.#head.length < sampleBytes) this.#head = Buffer.concat([this.#head, block]);
       if (spool.sizeBytes > maxBufferedMb * 2 ** 20) {
-        const template = 'The input is larger than {0} MB. Split it, or convert it to JSON Lines in UTF-8.';
+        const template = 'The input is larger than {0} MiB. Split it, or convert it to JSON Lines in UTF-8.';
         throw new LineError(1, template, maxBufferedMb);
       }
       yield [];

@@ -4,7 +4,7 @@ import { LineError } from '../../../formats/messages/lineError.ts';
 
 const lineFeed = 0x0a;
 
-/** The limit for input that is decoded into one string. 512 MB would exceed the maximum string length. */
+/** The limit for input that is decoded into one string. 512 MiB would exceed the maximum string length. */
 export const maxBufferedMb = 256;
 
 /**
@@ -35,7 +35,7 @@ export async function* readLineBlocks(
     if (lineBytes > maxBufferedMb * 2 ** 20)
       throw new LineError(
         getLine(),
-        'The line is longer than {0} MB. Write one message per line.',
+        'The line is longer than {0} MiB. Write one message per line.',
         maxBufferedMb,
       );
     if (pendingBytes > getCutBytes()) {

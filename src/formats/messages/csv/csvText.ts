@@ -142,7 +142,7 @@ function checkCellSizes({ line, cells }: CsvRow): void {
 }
 
 function oversizedCellError(line: number, column: number): LineError {
-  const template = 'Cell {0} of this row is larger than {1} MB. Shorten it, or check its quotes.';
+  const template = 'Cell {0} of this row is larger than {1} MiB. Shorten it, or check its quotes.';
   return new LineError(line, template, column + 1, maxItemMb);
 }
 

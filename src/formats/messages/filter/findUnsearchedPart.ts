@@ -25,7 +25,7 @@ export function findUnsearchedPart(
       return { reason: `${side} is compressed with ${compression}`, parts: [], undecoded };
     }
     if (bytes.length > maxJsonBytes)
-      return { reason: `${side} > ${maxJsonBytes / 1024 / 1024} MB`, parts: [] };
+      return { reason: `${side} > ${maxJsonBytes / 1024 / 1024} MiB`, parts: [] };
   }
   return undefined;
 }

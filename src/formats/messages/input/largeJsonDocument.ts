@@ -118,7 +118,7 @@ class JsonCursor {
       if (window.text.length - this.position > maxItemLength)
         throw new LineError(
           line,
-          'This value is larger than {0} MB. Shorten it, or check its brackets.',
+          'This value is larger than {0} MiB. Shorten it, or check its brackets.',
           maxItemMb,
         );
       end = this.#extend() ? findEnd(window.text, 0) : window.text.length;

@@ -335,7 +335,7 @@ function evaluate(condition: ExpressionCondition, record: UnpackedRecord): boole
   }
   const readsValueField = fields.some((field) => field.startsWith('value.'));
   const isUnparsed = record.decoded?.value === undefined && (record.value?.length ?? 0) > maxJsonBytes;
-  if (isUnparsed && readsValueField) return `value > ${maxJsonBytes / 1024 / 1024} MB`;
+  if (isUnparsed && readsValueField) return `value > ${maxJsonBytes / 1024 / 1024} MiB`;
   const result = test(record);
   if (result === true) return true;
   if (result === false) {

@@ -60,7 +60,7 @@ export async function publishOpenedFile(
 /** Notifies the user and returns false if the file is too large. */
 export function checkFileSize(host: HostDialogs, { name, sizeBytes }: OpenedFile): boolean {
   if (sizeBytes <= maxBufferedMb * 1024 * 1024) return true;
-  void host.notify('info', host.l10n.t('{0} is larger than {1} MB. Split it first.', name, maxBufferedMb));
+  void host.notify('info', host.l10n.t('{0} is larger than {1} MiB. Split it first.', name, maxBufferedMb));
   return false;
 }
 

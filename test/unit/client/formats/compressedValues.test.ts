@@ -57,7 +57,7 @@ describe('compressed values in the dashboard', () => {
 
   it('are reported as not searched if they are too large or truncated, and exported unchanged', async () => {
     for (const [value, reason] of [
-      [deflateSync(Buffer.alloc(16 * 2 ** 20 + 1)), /zlib data unpacks to more than 16 MB/],
+      [deflateSync(Buffer.alloc(16 * 2 ** 20 + 1)), /zlib data unpacks to more than 16 MiB/],
       [deflateSync('a'.repeat(100_000)), /Too large to decode in a list/],
       [deflateSync(json).subarray(0, -5), /compressed with zlib/],
     ] as const) {

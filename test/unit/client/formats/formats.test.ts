@@ -218,7 +218,7 @@ describe('the gzip format', () => {
         gzip(bytes('c105')),
       ];
       assert.deepEqual(await decode('value', format, ...payloads), [
-        'gzip The gzip data unpacks to more than 16 MB.',
+        'gzip The gzip data unpacks to more than 16 MiB.',
         'gzip The gzip data is damaged: unexpected end of file.',
         'gzip The gzip data contains neither UTF-8 text nor MessagePack, and has no schema.',
       ]);
@@ -249,7 +249,7 @@ describe('the gzip format', () => {
     const decoder = createDecoder('auto');
     const [lastUnpacked, skipped] = (await decoder.decode(batch)).slice(-2);
     assert.ok(lastUnpacked?.decoded?.value?.json && skipped);
-    assert.match(skipped.decoded?.value?.reason ?? '', /this batch unpacks to more than 128 MB/);
+    assert.match(skipped.decoded?.value?.reason ?? '', /this batch unpacks to more than 128 MiB/);
     assert.equal(skipped.decoded?.key?.json, '7');
     assert.ok((await decoder.inspect(skipped, 'value'))?.decoded.json);
     assert.ok((await decoder.decode([skipped]))[0]?.decoded?.value?.json);

@@ -266,7 +266,7 @@ describe('messages that were not searched completely', () => {
   it('are counted if they exceed the size limit', () => {
     const messages = [createMessage({ value: Buffer.alloc(maxJsonBytes + 1, 'x') })];
     for (const option of ['--search=Oslo', '--where=has(value.city)'])
-      assert.deepEqual(listWarnings(option, messages), ['1 message could not be evaluated: value > 16 MB']);
+      assert.deepEqual(listWarnings(option, messages), ['1 message could not be evaluated: value > 16 MiB']);
     assert.deepEqual(listWarnings('--where=key == "value"', messages), []);
   });
 

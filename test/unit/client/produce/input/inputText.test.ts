@@ -32,7 +32,7 @@ async function listBatchSizes(
 describe('the limits of an input', () => {
   const longLine = Buffer.alloc(megabyte, 'x').fill('\n', megabyte - 1);
 
-  it('rejects a line above 256 MB, and counts each line separately', async () => {
+  it('rejects a line above 256 MiB, and counts each line separately', async () => {
     let chunkCount = 0;
     async function* chunks(): AsyncGenerator<Buffer> {
       const part = Buffer.alloc(megabyte);
@@ -41,11 +41,11 @@ describe('the limits of an input', () => {
     }
     const blocks = readLineBlocks(chunks(), () => 2);
     await blocks.next();
-    await assert.rejects(blocks.next(), { line: 2, message: /longer than 256 MB/ });
+    await assert.rejects(blocks.next(), { line: 2, message: /longer than 256 MiB/ });
     assert.equal(chunkCount, 257);
   });
 
-  it('rejects a document above 256 MB', async () => {
+  it('rejects a document above 256 MiB', async () => {
     const input = Readable.from([Buffer.from('key,value\n'), ...new Array(256).fill(longLine)]);
     await assert.rejects(listBatchSizes(input, { format: 'csv' }), /than \d+ MB/);
   });

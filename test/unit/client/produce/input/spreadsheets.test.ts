@@ -153,7 +153,7 @@ describe('large CSV cells', () => {
 
   it('are rejected above the limit', () => {
     const table = findCsvTable(`key,value\na,"${'x'.repeat(100 * 2 ** 20 + 1)}"\n`);
-    assert.throws(() => table?.rows().next(), { line: 2, message: /Cell 2 .* larger than 100 MB/ });
+    assert.throws(() => table?.rows().next(), { line: 2, message: /Cell 2 .* larger than 100 MiB/ });
   });
 });
 

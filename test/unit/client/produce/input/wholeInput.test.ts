@@ -52,7 +52,7 @@ describe('the format whole', () => {
       format,
     });
     assert.equal(messages.length, 0);
-    assert.match(error, /^1 The input is larger than 100 MB/);
+    assert.match(error, /^1 The input is larger than 100 MiB/);
   });
 });
 
