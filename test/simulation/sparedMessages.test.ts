@@ -146,6 +146,13 @@ for (const place of ['in memory', 'on disk'] as const) {
       assert.equal(getStartOffset(), 0);
     });
 
+    it('does not stop a load test after it has committed and left', () => {
+      const member = join(cluster, 'archive');
+      member.commit(0);
+      member.leave();
+      assert.equal(cluster.write('load', 32), undefined);
+    });
+
     it('is not taken for a faster group with the same client ID', () => {
       const [slow, fast] = [join(cluster, 'slow'), join(cluster, 'fast')];
       cluster.write('load', 8);
