@@ -126,6 +126,11 @@ describe('the schema of new JSON', () => {
     assert.equal(String((await readInput(xml, { encoders, format: 'whole' })).messages[0]?.value), xml);
   });
 
+  it('names the option that sends text if the registry fails', async () => {
+    const encoders = await planEncoders({}, 'orders', failingRegistry, { recent: fromHex(order) });
+    assert.throws(() => encodeTexts('', [line], encoders), { hint: /--value-format string/ });
+  });
+
   it('suggests no option that would bypass a rule', async () => {
     const registry = withRules({ domainRules: [{ name: 'mask', type: 'ENCRYPT' }] });
     const encoders = await planEncoders({}, 'orders', registry);
