@@ -5,7 +5,6 @@ import { findWorkTree } from '../../analysis/workspace/files/ignoreRules.ts';
 import type { FolderScanResult } from '../../analysis/workspace/folderScan.ts';
 import { containsPath } from '../../base/containsPath.ts';
 import { errorMessage } from '../../base/errors.ts';
-import { escapeUnprintable } from '../../base/textWidth.ts';
 import { findUnusedEntries, mayHideNames, updateBaseline } from '../../formats/naming/baseline.ts';
 import { defaultConvention } from '../../formats/naming/convention.ts';
 import { formatTeamConfig, teamConfigPath } from '../../formats/naming/teamConfig.ts';
@@ -43,7 +42,7 @@ export function withDefaultConfig(targets: readonly LintTarget[]): readonly Lint
 export async function writeBaselines(
   targets: readonly LintTarget[],
   checkNames: (targets: readonly LintTarget[], config: LoadedConfig) => readonly CheckedName[],
-  writeNote: (text: string) => void,
+  writeNote: (...lines: readonly string[]) => void,
 ): Promise<readonly LintTarget[]> {
   const updatedConfigs = new Map<LoadedConfig | undefined, LoadedConfig>();
   for (const [loaded, members] of groupByConfig(targets)) {
@@ -62,9 +61,9 @@ export async function writeBaselines(
     const lines = [
       `baseline in ${displayFile(loaded)}: ${counts}. Commit the file to share it with your team.`,
       ...listedAdditions.map((name) => `  added ${name}`),
-      ...removed.map((name) => `  removed ${escapeUnprintable(name)}`),
+      ...removed.map((name) => `  removed ${name}`),
     ];
-    writeNote(lines.join('\n'));
+    writeNote(...lines);
     if (!scan.isComplete && baseline.size > 0)
       writeNote('unused entries were not removed, because this run did not analyze the whole project');
   }
@@ -82,7 +81,7 @@ export async function describeUnusedEntries(targets: readonly LintTarget[]): Pro
       isComplete: await coversProject(members, loaded),
     });
     if (unused.length === 0) continue;
-    const listed = unused.slice(0, maxListedNames).map(escapeUnprintable).join(', ');
+    const listed = unused.slice(0, maxListedNames).join(', ');
     const moreLabel = unused.length > maxListedNames ? `, and ${unused.length - maxListedNames} more` : '';
     notes.push(
       `baseline entries in ${displayFile(loaded)} that no checked file uses: ${listed}${moreLabel}. To remove them, run with --write-baseline.`,

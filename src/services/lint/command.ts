@@ -70,7 +70,8 @@ export async function runLintCommand(
   try {
     const request = readLintArguments(args);
     const { paths, format, all, failOn, isStrict, service, writesBaseline, suggestsConvention } = request;
-    const writeNote = (text: string): void => writeError(`eddy: ${escapeUnprintable(text)}\n`);
+    const writeNote = (...lines: readonly string[]): void =>
+      writeError(`eddy: ${lines.map(escapeUnprintable).join('\n')}\n`);
     // JSON.stringify does not escape C1 controls. These escapes are valid in JSON and YAML strings.
     const writeDocument = (text: string): void => writeOutput(escapeLines(text));
     const startMs = performance.now();
