@@ -61,6 +61,8 @@ const select = (id: string) => commands.executeCommand('eddy.cluster.use', id);
 describe('a command whose cluster changes during a prompt', () => {
   const subscriptions: Disposable[] = [];
   let storage: string;
+  /** A getter that is mocked twice would keep its first mock after `restoreAll`. */
+  let savedClusters: readonly object[];
 
   before(async () => {
     storage = mkdtempSync(join(tmpdir(), 'eddy-commands-'));
@@ -74,7 +76,8 @@ describe('a command whose cluster changes during a prompt', () => {
     resetUser();
     user.selects = 'orders';
     mock.method(Explorer.prototype, 'refresh', async () => {});
-    mock.getter(RemoteClusters.prototype, 'list', () => [staging]);
+    savedClusters = [staging];
+    mock.getter(RemoteClusters.prototype, 'list', () => savedClusters);
     mock.method(RemoteClusters.prototype, 'loadProfile', async () => staging);
   });
 
@@ -127,11 +130,7 @@ describe('a command whose cluster changes during a prompt', () => {
 
   it('edits a saved cluster that already shares its name, but rejects that name for another one', async () => {
     const duplicate = { ...staging, id: 'duplicate', protocol: 'PLAINTEXT', bootstrapServers: ['kafka:1'] };
-    mock.getter(RemoteClusters.prototype, 'list', () => [
-      staging,
-      duplicate,
-      { ...duplicate, id: 'qa', name: 'qa' },
-    ]);
+    savedClusters = [staging, duplicate, { ...duplicate, id: 'qa', name: 'qa' }];
     mock.method(RemoteClusters.prototype, 'storedSecrets', async () => new Set());
     /** Returns true if the wizard continues to its first list after the name. */
     const acceptsName = async (id: string, name: string): Promise<boolean> => {
@@ -158,7 +157,7 @@ describe('a command whose cluster changes during a prompt', () => {
 
   it('names the address before it removes one of two clusters with the same name', async () => {
     const duplicate = { ...staging, id: 'duplicate', bootstrapServers: ['kafka:1'] };
-    mock.getter(RemoteClusters.prototype, 'list', () => [staging, duplicate]);
+    savedClusters = [staging, duplicate];
     user.selects = undefined;
     await commands.executeCommand('eddy.cluster.remove', 'duplicate');
     assert.match(user.messages.join(), /Remove staging \(kafka:1\) from the list\?/);

@@ -81,7 +81,9 @@ describe('the generated JSON Schemas', () => {
     const keys = Object.entries(properties)
       .filter(([key, property]) => key !== '$schema' && !(isObject(property) && property.description))
       .map(([key]) => key);
-    return [...keys, ...Object.values(schema).flatMap(listUndescribedKeys)];
+    // The map of keys is not a schema itself, and can have a key that is named "properties".
+    const children = Object.values(schema).filter((child) => child !== properties);
+    return [...keys, ...[...children, ...Object.values(properties)].flatMap(listUndescribedKeys)];
   }
 
   for (const [path, schema] of generateJsonSchemas()) {

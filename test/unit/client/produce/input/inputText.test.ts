@@ -47,7 +47,7 @@ describe('the limits of an input', () => {
 
   it('rejects a document above 256 MiB', async () => {
     const input = Readable.from([Buffer.from('key,value\n'), ...new Array(256).fill(longLine)]);
-    await assert.rejects(listBatchSizes(input, { format: 'csv' }), /than \d+ MB/);
+    await assert.rejects(listBatchSizes(input, { format: 'csv' }), /than \d+ MiB/);
   });
 
   it('yields at most 2,000 messages at a time', async () => {

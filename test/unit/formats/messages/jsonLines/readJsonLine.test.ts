@@ -81,7 +81,8 @@ describe('readJsonLine', () => {
         format: 'json',
         encoding: 'utf8',
       });
-      assert.deepEqual({ messages, error }, readReferenceLines(all));
+      const withoutOffsets = messages.map(({ offset: _offset, ...message }) => message);
+      assert.deepEqual({ messages: withoutOffsets, error }, readReferenceLines(all));
     });
     await fc.assert(property, { numRuns: scaleRuns(400) });
   });

@@ -112,7 +112,7 @@ function parseTimestamp(timestamp: unknown): number | undefined {
   if (typeof time === 'number' && Number.isSafeInteger(time) && time >= -1) return time;
   if (typeof timestamp === 'string' && Number.isNaN(time))
     throw new InvalidMessageError(
-      'The timestamp {0} is not a valid date. Check the month, day and time.',
+      'The timestamp {0} is not a valid date. Check the month, day and time, and write a time zone as an offset such as +09:00.',
       timestamp.slice(0, 40),
     );
   throw new InvalidMessageError('"{0}" must be milliseconds since 1970, a date, or null.', 'timestamp');
