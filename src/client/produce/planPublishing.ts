@@ -31,7 +31,12 @@ export async function planPublishing(target: PublishTopic, choices: PublishChoic
   const defaults = new DefaultEncoders(target, choices['no-schema-id']);
   const chooseEncoder = async (side: RecordSide): Promise<readonly [RecordSide, PayloadEncoder][]> => {
     const encoder = (await loadSelectedEncoder(choices, side, target)) ?? (await defaults.choose(side));
-    return encoder === undefined ? [] : [[side, encoder]];
+    if (encoder === undefined) return [];
+    if (choices[`${side}-schema`] !== undefined && (await defaults.lacksSchemaId(side, encoder)))
+      throw new UsageError(
+        `The recent ${side}s in ${topic} have schema IDs, but no schema registry is selected. Add --schema-registry URL. To send no schema ID, add --no-schema-id.`,
+      );
+    return [[side, encoder]];
   };
   const entries = await Promise.all([chooseEncoder('key'), chooseEncoder('value')]);
   return {

@@ -80,6 +80,24 @@ export class DefaultEncoders {
     return (await this.#readSample(side)).some((record) => this.#hasFrame(record, side));
   }
 
+  /** Returns true if the encoder's file is used without a schema ID, but most recent messages have one. */
+  async lacksSchemaId(side: RecordSide, { schema }: PayloadEncoder): Promise<boolean> {
+    const { registry, choices, topic, l10n } = this.#target;
+    if (this.#omitsId || registry !== undefined || schema?.file === undefined) return false;
+    if (findTopicChoice(choices, topic, side)?.frame === 'none') return false;
+    const records = await this.#readSample(side);
+    const candidates = records.filter((record) => this.#hasFrame(record, side));
+    if (mayBeLongs(candidates, side)) return false;
+    // Avro data whose first field is null or 0 also starts like a schema ID.
+    const decoder = new SchemaDecoder({
+      choices: { [side]: { file: schema.file, frame: 'none' } },
+      registry,
+      l10n,
+    });
+    const decoded = await Promise.all(candidates.map((record) => decoder.decode(record, side)));
+    return decoded.filter((payload) => payload?.json === undefined).length > records.length / 2;
+  }
+
   async #chooseWithoutSubject(
     side: RecordSide,
     failure: EncoderFailure,
@@ -98,9 +116,7 @@ export class DefaultEncoders {
     // A dead-letter topic can have a few messages of any kind.
     if (framed.length <= records.length / 2) return undefined;
     const followed = await this.#followMessages(side, framed);
-    // A long can resemble a schema ID.
-    if (followed !== undefined || framed.every((record) => record[side]?.length === longBytes))
-      return followed;
+    if (followed !== undefined || mayBeLongs(framed, side)) return followed;
     if (failure.cause === 'noRegistry')
       return rejectWith(l10n.t('The recent messages have schema IDs, but no schema registry is selected.'));
     return rejectWith(l10n.t('The recent messages have schema IDs that Eddy cannot find in the registry.'));
@@ -180,4 +196,9 @@ function rejectFor({ message, cause }: EncoderFailure): PayloadEncoder {
 /** The encoder writes nothing, so its kind is arbitrary. */
 function rejectWith(problem: string): PayloadEncoder {
   return { format: { ...topicSchemaRequest, name: 'schema', kind: 'AVRO' }, isExplicit: false, problem };
+}
+
+/** A long can resemble a schema ID. */
+function mayBeLongs(records: readonly StoredRecord[], side: RecordSide): boolean {
+  return records.every((record) => record[side]?.length === longBytes);
 }

@@ -203,6 +203,29 @@ describe('eddy publish in a project', () => {
     await assert.rejects(encode('other', options, listedRegistry), /Register it first\. .*--no-schema-id\.$/);
   });
 
+  describe('with a schema file and no registry', () => {
+    const framed = Buffer.from('000000000702', 'hex');
+
+    async function encodeAfter(recent: readonly Buffer[], omitsId = false, schema = orderSchema) {
+      const options = { 'value-schema': 'order.avsc', 'no-schema-id': omitsId };
+      const root = createProject({ 'order.avsc': schema });
+      const encoders = await planEncoders(options, 'orders', undefined, { root, recent });
+      return hex((await readInput('{"id":1}', { encoders })).messages[0]?.value);
+    }
+
+    it('needs --no-schema-id if most recent messages have a schema ID', async () => {
+      await assert.rejects(encodeAfter([framed]), /have schema IDs.*--schema-registry.*--no-schema-id/);
+      assert.equal(await encodeAfter([framed], true), '02');
+      assert.equal(await encodeAfter([framed, Buffer.from([2])]), '02');
+    });
+
+    it('does not take Avro data that starts with null for a schema ID', async () => {
+      const note = '{"name":"note","type":["null","string"],"default":null}';
+      const schema = `{"type":"record","name":"Order","fields":[${note},{"name":"id","type":"long"}]}`;
+      assert.equal(await encodeAfter([Buffer.from('008080808002', 'hex')], false, schema), '0002');
+    });
+  });
+
   it('rejects a schema file that its subject lacks, or that does not exist', async () => {
     const encodeWith = (topic: string, schema: string) =>
       encode(topic, { 'value-schema': schema }, listedRegistry);
