@@ -3,6 +3,13 @@ import type { AllowedDifference } from './findBreaks.ts';
 
 export const allowedDifferences: readonly AllowedDifference[] = [
   {
+    use: 'select one of two clusters',
+    command: '{"fees":{}}}\'; eddy topics',
+    changelog: 'If nothing listens on the port',
+    today: '[exit 3]\n',
+    advice: /--bootstrap-servers/,
+  },
+  {
     use: "delete a topic while the project's port is closed",
     command: 'topic delete loans --yes --format json',
     changelog: 'If nothing listens on the port',

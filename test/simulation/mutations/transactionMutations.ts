@@ -35,8 +35,8 @@ export const transactionMutations: readonly Mutation[] = [
   {
     name: 'coordinator applies the offsets of aborted transactions',
     file: 'cluster/broker/group/loading.ts',
-    find: 'if (!isCommit) return;',
-    replace: '',
+    find: 'complete(producerId, isCommit)',
+    replace: 'complete(producerId, true)',
   },
   {
     name: 'new coordinator does not complete prepared transactions',

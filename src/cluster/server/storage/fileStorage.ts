@@ -3,13 +3,13 @@
  * single point in the cluster's history. This class does not decide what is written.
  */
 
-import { mapConcurrently } from '../../../base/mapConcurrently.ts';
 import { existsSync, writevSync } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { errorCode } from '../../../base/errors.ts';
 import { flushContents, flushDirectory } from '../../../base/flush.ts';
 import { makeDirectory } from '../../../base/makeDirectory.ts';
+import { mapConcurrently } from '../../../base/mapConcurrently.ts';
 import { open, readdir, rename, rm, truncate } from '../../../base/retryingFs.ts';
 import { retryWhileBusy } from '../../../base/retryWhileBusy.ts';
 import type { FileOperation, StorageQueue, StorageStep } from '../../broker/storage/storageQueue.ts';

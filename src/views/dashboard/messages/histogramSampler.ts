@@ -3,8 +3,9 @@
  * time minus the offset at its start time. Offsets for past times are cached, and no time is looked up while
  * the topic is unchanged. `histogramRange.ts` finds the time range.
  */
-import { mapConcurrently } from '../../../base/mapConcurrently.ts';
+
 import { hasElapsed } from '../../../base/clock.ts';
+import { mapConcurrently } from '../../../base/mapConcurrently.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import type { PartitionOffsets } from '../../../client/model.ts';
 import { bucketBoundaries, chooseBucketMs, countPerBucket } from '../../../formats/messages/buckets.ts';
