@@ -47,7 +47,10 @@ export class DefaultEncoders {
     const { choices, topic } = this.#target;
     const format = findTopicFormat(choices, topic, side);
     if (format !== undefined && format.name !== 'schema') return { format, isExplicit: false };
-    if (hasSchemaEntry(choices, topic, side)) return await this.#load(side, format ?? topicSchemaRequest);
+    if (hasSchemaEntry(choices, topic, side)) {
+      const entryEncoder = await this.#load(side, format ?? topicSchemaRequest);
+      return (await this.lacksSchemaId(side, entryEncoder)) ? this.#rejectWithoutRegistry() : entryEncoder;
+    }
     if (this.#omitsId || findTopicChoice(choices, topic, side)?.frame === 'none') return undefined;
     const loading = loadEncoder({ ...topicSchemaRequest, topic, side }, this.#target);
     const [isSlow, records] = await Promise.all([isRegistrySlow(loading), this.#readSample(side)]);
@@ -117,9 +120,13 @@ export class DefaultEncoders {
     if (framed.length <= records.length / 2) return undefined;
     const followed = await this.#followMessages(side, framed);
     if (followed !== undefined || mayBeLongs(framed, side)) return followed;
-    if (failure.cause === 'noRegistry')
-      return rejectWith(l10n.t('The recent messages have schema IDs, but no schema registry is selected.'));
+    if (failure.cause === 'noRegistry') return this.#rejectWithoutRegistry();
     return rejectWith(l10n.t('The recent messages have schema IDs that Eddy cannot find in the registry.'));
+  }
+
+  #rejectWithoutRegistry(): PayloadEncoder {
+    const { l10n } = this.#target;
+    return rejectWith(l10n.t('The recent messages have schema IDs, but no schema registry is selected.'));
   }
 
   /** Selects the subject and the Protobuf message of the recent messages. Returns undefined if unknown. */

@@ -219,6 +219,17 @@ describe('eddy publish in a project', () => {
       assert.equal(await encodeAfter([framed, Buffer.from([2])]), '02');
     });
 
+    it('rejects new data for the file of an entry, unless its frame is none', async () => {
+      const readWith = async (value: object) => {
+        const entries = JSON.stringify({ topics: [{ topic: 'orders', value }] });
+        const root = createProject({ 'order.avsc': orderSchema, '.eddy/schemas.json': entries });
+        const encoders = await planEncoders({}, 'orders', undefined, { root, recent: [framed] });
+        return await readInput('{"id":1}', { encoders });
+      };
+      assert.match((await readWith({ file: 'order.avsc' })).error, /no schema registry is selected/);
+      assert.equal(hex((await readWith({ file: 'order.avsc', frame: 'none' })).messages[0]?.value), '02');
+    });
+
     it('does not take Avro data that starts with null for a schema ID', async () => {
       const note = '{"name":"note","type":["null","string"],"default":null}';
       const schema = `{"type":"record","name":"Order","fields":[${note},{"name":"id","type":"long"}]}`;
