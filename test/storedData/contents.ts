@@ -5,7 +5,7 @@
  */
 
 /** The releases for which `write.ts` has written a fixture in each form. */
-export const releases = ['0.8.0', '0.13.0'];
+export const releases = ['0.8.0', '0.13.0', '0.14.0'];
 /** A data directory after a clean shutdown, one after a crash, and the save of a cluster in memory. */
 export const storedForms = ['stopped', 'killed', 'memory'] as const;
 export type StoredForm = (typeof storedForms)[number];
@@ -40,6 +40,15 @@ export const payments = {
     { value: 'declined-3', offset: 4, ending: 'abort' },
   ],
 } as const;
+
+/** A subject with a rule. Releases before 0.14.0 stored no rules, so their fixtures lack it. */
+export const contract = {
+  subject: 'payments-value',
+  absentIn: ['0.8.0', '0.13.0'],
+  ruleSet: {
+    domainRules: [{ name: 'positive', kind: 'CONDITION', mode: 'WRITE', type: 'CEL', expr: 'message > 0' }],
+  },
+};
 
 export const groupId = 'billing';
 /** The offset that the group has committed for the first partition of `orders`. */

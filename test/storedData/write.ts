@@ -11,7 +11,16 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { Kafka, logLevel } from 'kafkajs';
 import type { ControlEvent, ControlRequest, ServerOptions } from '../../src/cluster/server/control.ts';
-import { accounts, committed, groupId, orders, payments, type StoredForm, storedForms } from './contents.ts';
+import {
+  accounts,
+  committed,
+  contract,
+  groupId,
+  orders,
+  payments,
+  type StoredForm,
+  storedForms,
+} from './contents.ts';
 import { pack } from './packed.ts';
 import { RawClient, until } from './rawClient.ts';
 
@@ -70,6 +79,7 @@ async function writeSchema(registryUrl: string): Promise<void> {
   for (const [method, path, body] of [
     ['POST', '/subjects/orders-value/versions', { schema: '"string"' }],
     ['PUT', '/config/orders-value', { compatibility: 'FORWARD' }],
+    ['POST', `/subjects/${contract.subject}/versions`, { schema: '"long"', ruleSet: contract.ruleSet }],
   ] as const) {
     const response = await fetch(registryUrl + path, { method, headers, body: JSON.stringify(body) });
     assert.ok(response.ok, await response.text());

@@ -13,6 +13,7 @@ import { MemoryFileStore } from '../../../../../src/cluster/server/storage/memor
 import {
   accounts,
   committed,
+  contract,
   groupId,
   orders,
   payments,
@@ -80,6 +81,9 @@ describe('stored data', () => {
         await assertAllDataAndSchemas(cluster, ['__transaction_state', payments.name]);
         await assertTransactions(cluster);
         assert.deepEqual(recoveryReports(cluster), []);
+        if (contract.absentIn.includes(release)) return;
+        const response = await fetch(`${cluster.registryUrl}/subjects/${contract.subject}/versions/1`);
+        assert.partialDeepStrictEqual(await response.json(), { ruleSet: contract.ruleSet });
       });
 
   const metadata = '__cluster_metadata-0';
