@@ -53,7 +53,7 @@ export class FakeBroker {
       handleApi(apiVersionsApi, 0, () => ({ errorCode: 0, apiKeys: this.#versions() })),
       handleApi(metadataApi, 7, () => this.metadata('t')),
     ];
-    this.#server = createServer((socket) => {
+    this.#server = createServer({ noDelay: true }, (socket) => {
       const frames = new FrameReader(1024 * 1024);
       this.#sockets.add(socket);
       socket.on('close', () => this.#sockets.delete(socket));
