@@ -82,6 +82,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'formats/schema',
   ],
   'services/admin': ['client', 'cluster/diagnosis', 'formats/naming', 'formats/protocol'],
+  'services/outcomes': ['services/clusters', 'services/project', 'client', 'cluster/diagnosis'],
   'services/clusters': [
     'services/admin',
     'services/project',
@@ -111,6 +112,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'services/admin',
     'services/clusters',
     'services/flow',
+    'services/outcomes',
     'services/project',
     'services/run',
     'client',
@@ -163,6 +165,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'services/clusters',
     'services/flow',
     'services/lint',
+    'services/outcomes',
     'services/project',
     'services/rename',
     'services/run',

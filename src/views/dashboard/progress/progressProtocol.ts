@@ -2,50 +2,10 @@
 
 import * as z from 'zod/mini';
 import type { SkipOutcome } from '../../../client/groups/skipMessage.ts';
-import type { PartitionOffset } from '../../../client/model.ts';
-import type { Outcome } from '../../../cluster/diagnosis/history/judgeOutcome.ts';
+import type { SendProgress } from '../../../services/outcomes/sendProgress.ts';
 import { type Infer, request, resourceName } from '../requestSchema.ts';
 
-export interface SendProgress {
-  readonly id: string;
-  readonly groups: readonly MessageProgress[];
-  /** The groups that share one line, with those in the code first. They are not in `groups`. */
-  readonly stoppedGroups?: readonly StoppedGroup[];
-  /** The number of further groups that read the topic and are not followed. */
-  readonly omittedGroups: number;
-  /** Describes a dead letter or a retry copy that belongs to none of `groups`. */
-  readonly deadLetterNote?: string | undefined;
-  /** The position of that copy. */
-  readonly deadLetter?: PartitionOffset | undefined;
-  /** False after the time limit. The groups then show their last observed state. */
-  readonly isFollowed: boolean;
-}
-
-export interface StoppedGroup extends Pick<MessageProgress, 'groupId' | 'state' | 'note'> {
-  readonly isInCode: boolean;
-}
-
-/** The progress of one group with the messages of one send. */
-export interface MessageProgress extends Outcome {
-  readonly groupId: string;
-  /** The name of the group's program, if it differs from the group ID. */
-  readonly program?: string;
-  /** Determines the normal commit interval, and whether the group commits offsets at all. */
-  readonly kind: 'consumer' | 'streams' | 'sink' | 'share';
-  /** True if the group has published a copy, and has not committed all messages yet. */
-  readonly isUncommitted?: boolean;
-  /**
-   * The time from the acknowledgement to the observation of this state. Kafka does not report the time of a
-   * commit, so for `committed` it is an upper bound.
-   */
-  readonly elapsedMs: number;
-  /** The message that a stuck group may be on. */
-  readonly next?: PartitionOffset | undefined;
-  /** The message of this send at which the group is stuck or has stopped. No other one can be skipped. */
-  readonly blocking?: PartitionOffset | undefined;
-  /** The localized note of the progress model or the history. Empty if there is none. */
-  readonly note: string;
-}
+export type { MessageProgress, SendProgress, StoppedGroup } from '../../../services/outcomes/sendProgress.ts';
 
 /** `id` identifies the send. The host determines the offset, so the webview cannot skip another message. */
 export type ProgressRequest = Infer<typeof progressRequest>;

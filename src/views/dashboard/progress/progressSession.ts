@@ -11,13 +11,13 @@ import { createGroupPlan } from '../../../client/groups/groupPlan.ts';
 import { type SkipPlan, skipMessage } from '../../../client/groups/skipMessage.ts';
 import type { Demand } from '../../../services/clusters/live/demand.ts';
 import type { ProgramNames } from '../../../services/flow/programNames.ts';
+import { listPolledGroups } from '../../../services/outcomes/sendTracker.ts';
 import type { DashboardViewId } from '../dashboardProtocol.ts';
 import type { DashboardViewState } from '../dashboardViewState.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import type { MessageProgress } from './progressProtocol.ts';
 import { type ProgressRequest, progressRequest, type SkipStatus } from './progressProtocol.ts';
 import type { SendFollower } from './sendFollower.ts';
-import { listPolledGroups } from './sendTracker.ts';
 import { summarizeSend } from './summarizeSend.ts';
 
 export interface ProgressDependencies {

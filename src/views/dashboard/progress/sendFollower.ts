@@ -9,13 +9,13 @@ import { HistoryReader } from '../../../client/history/historyReader.ts';
 import type { GroupDetail, PartitionOffset } from '../../../client/model.ts';
 import type { Demand } from '../../../services/clusters/live/demand.ts';
 import type { LiveCluster } from '../../../services/clusters/live/liveCluster.ts';
+import { isFinal } from '../../../services/outcomes/followMessages.ts';
+import { listPolledGroups, SendTracker } from '../../../services/outcomes/sendTracker.ts';
 import type { ListenerSource } from '../../../services/project/findAckHint.ts';
 import { type AddedSend, getChoiceId, type PublishHistory } from '../publish/publishHistory.ts';
 import type { PublishResult } from '../publish/publishProtocol.ts';
 import type { SessionConnection } from '../viewSession.ts';
-import { isFinal } from './followMessages.ts';
 import type { SendProgress } from './progressProtocol.ts';
-import { listPolledGroups, SendTracker } from './sendTracker.ts';
 
 interface FollowerDependencies {
   readonly publishHistory: PublishHistory;

@@ -9,10 +9,7 @@ import {
   type Outcome,
 } from '../../../../../src/cluster/diagnosis/history/judgeOutcome.ts';
 import type { ClusterMonitor } from '../../../../../src/cluster/server/monitor/clusterMonitor.ts';
-import {
-  followMessages,
-  type SampledMessage,
-} from '../../../../../src/views/dashboard/progress/followMessages.ts';
+import { followMessages, type SampledMessage } from '../../../../../src/services/outcomes/followMessages.ts';
 import type { MessageProgress } from '../../../../../src/views/dashboard/progress/progressProtocol.ts';
 import { playRecording } from './playRecording.ts';
 import { type SpringRecording, setupNames } from './springRecording.ts';

@@ -3,14 +3,14 @@
  * that it polls anyway. Deliveries come from the cluster's history.
  */
 
-import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
-import { pause } from '../../../base/retry.ts';
-import { inBackground } from '../../../client/connection/inBackground.ts';
-import { readsTopic } from '../../../client/groups/groupsOfTopic.ts';
-import type { GroupDetail, PartitionOffset } from '../../../client/model.ts';
-import type { PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
-import { sortLeftoversLast } from '../../../services/clusters/live/sortLeftoversLast.ts';
-import { findAckHint, type ListenerSource } from '../../../services/project/findAckHint.ts';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { pause } from '../../base/retry.ts';
+import { inBackground } from '../../client/connection/inBackground.ts';
+import { readsTopic } from '../../client/groups/groupsOfTopic.ts';
+import type { GroupDetail, PartitionOffset } from '../../client/model.ts';
+import type { PolledGroup } from '../clusters/live/clusterSnapshot.ts';
+import { sortLeftoversLast } from '../clusters/live/sortLeftoversLast.ts';
+import { findAckHint, type ListenerSource } from '../project/findAckHint.ts';
 import {
   describeUnattributedCopy,
   followMessages,
@@ -18,8 +18,8 @@ import {
   type PublishedMessages,
   type SampledMessage,
 } from './followMessages.ts';
-import type { MessageProgress, SendProgress, StoppedGroup } from './progressProtocol.ts';
 import { type HistorySource, sampleSends } from './sampleSends.ts';
+import type { MessageProgress, SendProgress, StoppedGroup } from './sendProgress.ts';
 
 interface TrackerHost {
   readonly history: HistorySource;

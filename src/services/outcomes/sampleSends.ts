@@ -2,11 +2,11 @@
  * Reads the histories that represent a send: those of its first and last message in each partition, and of
  * its newest exceptional messages. The cost does not depend on the number of messages.
  */
-import type { HistoryReader } from '../../../client/history/historyReader.ts';
-import type { PartitionOffset } from '../../../client/model.ts';
-import { isSamePartition } from '../../../cluster/diagnosis/clusterState.ts';
-import type { OffsetSpan, PartitionExceptions } from '../../../cluster/diagnosis/history/messageHistory.ts';
-import { clipSpans } from '../../../cluster/diagnosis/history/spans.ts';
+import type { HistoryReader } from '../../client/history/historyReader.ts';
+import type { PartitionOffset } from '../../client/model.ts';
+import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
+import type { OffsetSpan, PartitionExceptions } from '../../cluster/diagnosis/history/messageHistory.ts';
+import { clipSpans } from '../../cluster/diagnosis/history/spans.ts';
 import type { PublishedMessages, SampledMessage } from './followMessages.ts';
 
 export type HistorySource = Pick<HistoryReader, 'listExceptions' | 'readRecorded'>;

@@ -1,26 +1,22 @@
 /** Summarizes a group's progress and the cluster's history for one send. It sends no requests. */
-import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
-import { findCommittedOffset } from '../../../client/history/inferHistories.ts';
-import type { GroupDetail, PartitionOffset } from '../../../client/model.ts';
-import { isSamePartition } from '../../../cluster/diagnosis/clusterState.ts';
-import { historyResolutionMs } from '../../../cluster/diagnosis/history/deliveryLog.ts';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { findCommittedOffset } from '../../client/history/inferHistories.ts';
+import type { GroupDetail, PartitionOffset } from '../../client/model.ts';
+import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
+import { historyResolutionMs } from '../../cluster/diagnosis/history/deliveryLog.ts';
 import {
   describeDeadLetterLink,
   describeDelivery,
   describeDeliveryState,
   describeInference,
-} from '../../../cluster/diagnosis/history/describeDelivery.ts';
-import {
-  compareOutcomes,
-  judgeOutcome,
-  type Outcome,
-} from '../../../cluster/diagnosis/history/judgeOutcome.ts';
-import type { GroupDelivery, MessageHistory } from '../../../cluster/diagnosis/history/messageHistory.ts';
-import { describeNote } from '../../../cluster/diagnosis/progress/describeProgress.ts';
-import { findSkippableMessage } from '../../../cluster/diagnosis/progress/findBlockingMessages.ts';
-import { isConnectSink, isStreamsApplication } from '../../../cluster/diagnosis/progress/judgePartition.ts';
-import { judgePending } from '../../../cluster/diagnosis/progress/judgePending.ts';
-import type { MessageProgress, SendProgress } from './progressProtocol.ts';
+} from '../../cluster/diagnosis/history/describeDelivery.ts';
+import { compareOutcomes, judgeOutcome, type Outcome } from '../../cluster/diagnosis/history/judgeOutcome.ts';
+import type { GroupDelivery, MessageHistory } from '../../cluster/diagnosis/history/messageHistory.ts';
+import { describeNote } from '../../cluster/diagnosis/progress/describeProgress.ts';
+import { findSkippableMessage } from '../../cluster/diagnosis/progress/findBlockingMessages.ts';
+import { isConnectSink, isStreamsApplication } from '../../cluster/diagnosis/progress/judgePartition.ts';
+import { judgePending } from '../../cluster/diagnosis/progress/judgePending.ts';
+import type { MessageProgress, SendProgress } from './sendProgress.ts';
 
 /** The messages of one send. */
 export interface PublishedMessages {

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
-import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';
+import { englishFormatter } from '../../../../src/base/formattingLocalizer.ts';
 import type {
   GroupDelivery,
   MessageHistory,
-} from '../../../../../src/cluster/diagnosis/history/messageHistory.ts';
-import type { PartitionProgress } from '../../../../../src/cluster/diagnosis/progress/groupProgress.ts';
-import type { HistorySource } from '../../../../../src/views/dashboard/progress/sampleSends.ts';
-import { SendTracker } from '../../../../../src/views/dashboard/progress/sendTracker.ts';
-import { summarizeSend } from '../../../../../src/views/dashboard/progress/summarizeSend.ts';
-import { FakeGroupService, topic } from '../../../client/groups/fakeGroupService.ts';
-import { withProgress } from '../withProgress.ts';
+} from '../../../../src/cluster/diagnosis/history/messageHistory.ts';
+import type { PartitionProgress } from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import type { HistorySource } from '../../../../src/services/outcomes/sampleSends.ts';
+import { SendTracker } from '../../../../src/services/outcomes/sendTracker.ts';
+import { summarizeSend } from '../../../../src/views/dashboard/progress/summarizeSend.ts';
+import { FakeGroupService, topic } from '../../client/groups/fakeGroupService.ts';
+import { withProgress } from '../../views/dashboard/withProgress.ts';
 
 const messages = { topic, partitions: [{ partition: 0, first: 2, last: 2 }], at: 0 };
 const committed: GroupDelivery = { group: 'stock', state: 'committed', count: 1, isExceptional: false };

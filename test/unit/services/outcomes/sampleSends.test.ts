@@ -1,6 +1,6 @@
 /** Tests which messages represent a send. */
 import assert from 'node:assert/strict';
-import { type HistorySource, sampleSends } from '../../../../../src/views/dashboard/progress/sampleSends.ts';
+import { type HistorySource, sampleSends } from '../../../../src/services/outcomes/sampleSends.ts';
 
 describe('sampleSends', () => {
   it('has no samples on a cluster without a message history', async () => {
