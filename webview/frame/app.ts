@@ -15,6 +15,7 @@ import * as state from '../state/state.ts';
 import type { View } from '../state/view.ts';
 import { describeReadOnly } from '../texts/describeReadOnly.ts';
 import type { Announcer } from './announcer.ts';
+import { renderHeaderNotices } from './headerNotices.ts';
 import { views } from './views.ts';
 
 /** Renders the dashboard, or nothing until the host has sent the translations. */
@@ -89,7 +90,7 @@ function renderTabStrip(activeView: View, cluster: ClusterSummary): TemplateResu
 }
 
 function renderClusterInfo(cluster: ClusterSummary): TemplateResult {
-  return html`<span class="cluster" data-status=${cluster.status}>${renderClusterPicker(cluster)}${renderBrokerCount(cluster)}</span>`;
+  return html`<span class="cluster" data-status=${cluster.status}>${renderHeaderNotices()}${renderClusterPicker(cluster)}${renderBrokerCount(cluster)}</span>`;
 }
 
 /** A narrow dashboard omits the count of a healthy cluster, and shows a problem as an icon with a tooltip. */

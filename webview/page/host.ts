@@ -113,6 +113,7 @@ const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: 
   show: ['view', 'string'],
   cluster: ['cluster', 'object'],
   clusters: ['clusters', 'object'],
+  headerNotices: ['notices', 'object'],
   topicPicture: ['picture', 'object'],
   clusterView: ['view', 'object'],
   transactions: ['transactions', 'object'],

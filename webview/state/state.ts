@@ -10,6 +10,7 @@ import type {
   DashboardError,
   DashboardUpdate,
   DashboardViewId,
+  HeaderNotice,
   HostCapability,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { NumberFormatter } from '../format/format.ts';
@@ -50,6 +51,7 @@ export const remoteName = computed(() => {
 });
 /** The topic that was selected last, in any view. It may not exist. */
 export const selectedTopic = pageLifetime.signal('');
+export const notices = clusterLifetime.signal<readonly HeaderNotice[]>([]);
 export const error = clusterLifetime.signal<DashboardError | null>(null);
 /** Incremented when the theme changes, so that canvases resolve their colours again. */
 export const theme = pageLifetime.signal(0);
@@ -103,6 +105,9 @@ export function receive(message: DashboardUpdate): void {
       break;
     case 'clusters':
       receiveClusters(message.clusters);
+      break;
+    case 'headerNotices':
+      notices.value = message.notices;
       break;
     case 'error':
       error.value = message.error;

@@ -1,4 +1,4 @@
-/** Describes an injected fault, for the cluster timeline and the lag chart. */
+/** Describes an injected fault, for the header, the cluster timeline and the lag chart. */
 import * as l10n from '@vscode/l10n';
 import type { ClusterEvent } from '../../src/views/dashboard/dashboardProtocol.ts';
 
@@ -33,7 +33,7 @@ export function describeFaultRequest(request: FaultRequest): string {
 
 type Fault = Extract<FaultRequest, { readonly type: 'injectFault' }>['fault'];
 
-function describeFault(fault: Fault): string {
+export function describeFault(fault: Fault): string {
   const { api, effect, percent, topic, group, clientId, times } = fault;
   const parts = [describeEffect(api, effect)];
   if (percent !== undefined) parts.push(l10n.t('{0}% of requests', percent));

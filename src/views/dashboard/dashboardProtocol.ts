@@ -14,6 +14,7 @@ import type { FlowRequest } from './flow/flowRequests.ts';
 import type { DashboardViewId, FrameRequest } from './frameRequests.ts';
 import type { GroupsUpdate } from './groups/groupsProtocol.ts';
 import type { GroupsRequest, WatchTarget } from './groups/groupsRequests.ts';
+import type { HeaderNotice } from './headerSession.ts';
 import type { HostCapability } from './host/dashboardHost.ts';
 import type { DeliveriesUpdate } from './messages/deliveries/deliveriesProtocol.ts';
 import type { FiltersRequest, FiltersUpdate } from './messages/filtersProtocol.ts';
@@ -34,6 +35,7 @@ export type * from './flow/flowRequests.ts';
 export type { DashboardViewId } from './frameRequests.ts';
 export type * from './groups/groupsProtocol.ts';
 export type * from './groups/groupsRequests.ts';
+export type { FaultNotice, HeaderNotice } from './headerSession.ts';
 export type { HostCapability } from './host/dashboardHost.ts';
 export type * from './messages/deliveries/deliveriesProtocol.ts';
 export type * from './messages/filtersProtocol.ts';
@@ -120,6 +122,7 @@ export type FrameUpdate =
   | { readonly type: 'treeSelection'; readonly row: { readonly topic?: string; readonly group?: string } }
   | { readonly type: 'cluster'; readonly cluster: ClusterSummary }
   | { readonly type: 'clusters'; readonly clusters: ClusterChoices }
+  | { readonly type: 'headerNotices'; readonly notices: readonly HeaderNotice[] }
   | { readonly type: 'error'; readonly error: DashboardError | null };
 
 /** The position at which the Messages view starts to read a topic. */

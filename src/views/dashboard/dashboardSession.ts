@@ -27,6 +27,7 @@ import { ExampleSession, type ExampleSessionDependencies } from './example/examp
 import { type FlowDependencies, FlowSession } from './flow/flowSession.ts';
 import { type FrameRequest, frameRequest } from './frameRequests.ts';
 import { type GroupsDependencies, GroupsSession } from './groups/groupsSession.ts';
+import { HeaderSession } from './headerSession.ts';
 import { type FiltersDependencies, FiltersSession } from './messages/filtersSession.ts';
 import { type MessagesDependencies, MessagesSession } from './messages/messagesSession.ts';
 import { type ProgressDependencies, ProgressSession } from './progress/progressSession.ts';
@@ -94,6 +95,7 @@ export class DashboardSession implements DashboardFrame {
       new ClusterSession(this, dependencies),
       new ComparisonSession(this, dependencies),
       new ExampleSession(this, dependencies),
+      new HeaderSession(this, dependencies),
     ];
     this.#subscription = dependencies.live.onDidChange(() => this.#postClusterSummary());
   }
