@@ -158,7 +158,7 @@ describe('publishing in every front end', () => {
     await client.createTopic({ name: topic, partitions: 6, replicationFactor: 1, configs });
     const value = 'a'.repeat(3_000);
     const messages = [...'abcdefgh'].map((key) => ({ key, value }));
-    assert.match(await mcp.fail('publish', { topic, messages }), /It may fit with compression gzip/);
+    assert.match(await mcp.fail('publish', { topic, messages }), /It may fit if you set compression to gzip/);
     const choices = { partitioner: 'crc32', compression: 'auto' };
     await mcp.call('publish', { topic, messages, ...choices });
     const blocks = messages.map(({ key }) => `PRODUCER\ntopic: ${topic}\nkey: ${key}\n${value}`);

@@ -1,7 +1,10 @@
 /** The options of `publish` and `run` that select the partitioner and the compression. */
+
 import { errorMessage, UsageError } from '../../base/errors.ts';
 import { compressionChoices, requireCodec } from '../../client/produce/send/batchCompression.ts';
 import { partitionerChoices, type SendChoices } from '../../client/produce/send/sendSettings.ts';
+import type { Remedy } from '../../formats/messages/remedy.ts';
+import { appendFlags } from './commandLineOptions.ts';
 import { printError } from './output.ts';
 
 export const sendOptions = {
@@ -23,8 +26,8 @@ export function parseSendChoices(values: SendArguments): SendChoices {
   return { partitioner, compression };
 }
 
-export function printSendWarning(text: string): void {
-  printError(`warning: ${text}`);
+export function printSendWarning(text: string, remedies?: readonly Remedy[]): void {
+  printError(`warning: ${appendFlags(text, remedies)}`);
 }
 
 function parseChoice<Choice extends string>(

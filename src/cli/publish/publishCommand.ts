@@ -14,7 +14,6 @@ import { encodingNames, findEncoding, type TextEncoding } from '../../base/textE
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { describeOutcomeLines, describeOutcomes } from '../../client/produce/describeOutcomes.ts';
-import { EncodingError, MissingEncoderError } from '../../client/produce/encoding/payloadEncoders.ts';
 import type { EncoderOptions } from '../../client/produce/encoding/selectedEncoder.ts';
 import { TextEncodingError } from '../../client/produce/input/inputEncoding.ts';
 import { notTextError } from '../../client/produce/input/inputText.ts';
@@ -23,12 +22,13 @@ import {
   type MessageReaderOptions,
   readMessageBatches,
 } from '../../client/produce/input/messageReader.ts';
+import { OptionError } from '../../client/produce/optionError.ts';
 import { planPublishing } from '../../client/produce/planPublishing.ts';
 import { PublishPipeline, type PublishReport } from '../../client/produce/publishPipeline.ts';
 import { countInDoubt } from '../../client/produce/send/sendError.ts';
 import type { SendChoices } from '../../client/produce/send/sendSettings.ts';
 import type { PublishWarning } from '../../client/produce/stages/publishStage.ts';
-import { suggestCompression } from '../../client/produce/stages/topicLimits.ts';
+import { listRemedies } from '../../client/produce/stages/topicLimits.ts';
 import type { StreamPublishFailure } from '../../client/produce/streamPublisher.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import {
@@ -40,6 +40,7 @@ import {
 import { FileSyntaxError, LineError } from '../../formats/messages/lineError.ts';
 import { describeKafkaError } from '../../services/savedClusters/failure.ts';
 import { isUnreachable, parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
+import { appendFlags, commandLineOptions } from '../common/commandLineOptions.ts';
 import { consoleInputHint, isEditorConsole } from '../common/editorConsole.ts';
 import { parseFormat } from '../common/formats.ts';
 import { limitYoungGeneration } from '../common/limitYoungGeneration.ts';
@@ -118,7 +119,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     const { encoders, schemaTarget, sendSettings } = await planPublishing(
       { ...context, service, topic, onWarning: printSendWarning },
       { ...encoderOptions, ...sendChoices, mapsSchemaIds },
-    );
+    ).catch(rejectOption);
     const reading: MessageReaderOptions = {
       fileName,
       format,
@@ -129,7 +130,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       onFormat: format === undefined ? printDetectedFormat : () => {},
       encoders,
       l10n: englishLocalizer,
-      onWarning: (text) => printError(`warning: ${text}`),
+      onWarning: printSendWarning,
     };
     const topicNames = listTopicNames(service, topic).catch(() => undefined);
     const interrupt = new AbortController();
@@ -142,13 +143,16 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       keepsPartition,
       usesCurrentTime: timestamp === 'now',
       retryHeaders: values['reset-retries'] ? 'remove' : undefined,
-      hintSyntax: 'options',
       l10n: englishLocalizer,
       produceOptions: { ...sendSettings, awaitsRecovery: true, signal: interrupt.signal },
       onWarning: printWarning,
     });
     return await validateAndPublish({ ...query, reading, pipeline, interrupt, topicNames });
   });
+}
+
+function rejectOption(error: unknown): never {
+  throw error instanceof OptionError ? new UsageError(error.describe(commandLineOptions)) : error;
 }
 
 function parseEncoding(name: string): TextEncoding {
@@ -164,8 +168,8 @@ async function listTopicNames(service: ClusterService, topic: string): Promise<r
   return (await service.metadata()).topics.map(({ name }) => name);
 }
 
-function printWarning({ kind, line, text }: PublishWarning): void {
-  printError(`warning: line ${line}: ${text}${warningHints[kind] ?? ''}`);
+function printWarning({ kind, line, text, remedies }: PublishWarning): void {
+  printError(`warning: line ${line}: ${appendFlags(text, remedies)}${warningHints[kind] ?? ''}`);
 }
 
 async function validateAndPublish(publishing: Publishing): Promise<number> {
@@ -180,8 +184,7 @@ async function validateAndPublish(publishing: Publishing): Promise<number> {
     );
   } catch (error) {
     if (!(error instanceof LineError)) throw error;
-    const hint = suggestCompression(error, publishing.compression);
-    printError(`${fileName}:${error.line}: ${formatLineError(error, reading)}${hint} No message was sent.`);
+    printError(`${fileName}:${error.line}: ${formatLineError(error, reading)} No message was sent.`);
     return 1;
   }
   const rereading = { ...reading, isValidated: true, onWarning: () => {}, onFormat: () => {} };
@@ -209,10 +212,8 @@ function printDetectedFormat(format: InputFormat): void {
 
 function formatLineError(error: LineError, { format }: MessageReaderOptions): string {
   const reason = escapeUnprintable(error.message).replace(/(?<![.?])$/, '.');
-  if (error instanceof MissingEncoderError)
-    return `${reason} To encode it only this time, add --${error.side}-schema or --${error.side}-format.`;
+  if (error.remedies.length > 0) return appendFlags(reason, error.remedies);
   if (error instanceof TextEncodingError) return reason;
-  if (error instanceof EncodingError && error.hint !== undefined) return `${reason} ${error.hint}`;
   const mayBeText = error instanceof FileSyntaxError && format === undefined;
   if (mayBeText && error.message === notTextError().message)
     return `${reason} To send it as one message, add --format whole. To send each line unchanged, add --format text.`;
@@ -303,7 +304,7 @@ function printFailure(
     ? error.message
     : describeKafkaError(error, topic, englishLocalizer).message;
   const text = line === undefined ? message : `line ${line}: ${message}`;
-  printError(text + suggestCompression(error, compression));
+  printError(appendFlags(text, listRemedies(error, compression)));
   if (sent === 0 && countInDoubt(error) === 0) return;
   printError(describeOutcomes(failure, sent, messageCount, englishLocalizer));
   for (const sentence of describeOutcomeLines(failure, englishLocalizer)) printError(sentence);

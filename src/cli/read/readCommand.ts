@@ -20,6 +20,7 @@ import { getUncommittedStatus, toJsonString } from '../../formats/messages/jsonL
 import { JsonLinesWriter } from '../../formats/messages/jsonLines/jsonLines.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { withCluster } from '../common/clusterCommand.ts';
+import { commandLineOptions } from '../common/commandLineOptions.ts';
 import { limitYoungGeneration } from '../common/limitYoungGeneration.ts';
 import { openTerminalNames } from '../common/openTerminalNames.ts';
 import { getTerminal, printError, writeStdout, writeStyled } from '../common/output.ts';
@@ -92,7 +93,7 @@ async function read(
   if (selection.hasNoMatch && hintText !== undefined) printError(hintText);
   printListNote('topics', plan.completeness, selection.hasNoMatch);
   if (result.hasDeleted) printError('some messages were removed from the topic before they could be read');
-  for (const warning of selection.takeFieldWarnings()) printError(warning);
+  for (const warning of selection.takeFieldWarnings(commandLineOptions)) printError(warning);
   const blockedNote = selection.isFull ? undefined : describeBlocked(plan);
   if (blockedNote !== undefined) printError(`${blockedNote} To read them now, add --uncommitted.`);
   selection.follow();
@@ -103,7 +104,10 @@ async function read(
       onRecords: (records) => runPipeline(pipeline, records),
       onInterrupted: decoding?.forgetSchemas,
     });
-  for (const warning of [...selection.takeFieldWarnings(), ...selection.filterWarnings()])
+  for (const warning of [
+    ...selection.takeFieldWarnings(commandLineOptions),
+    ...selection.filterWarnings(commandLineOptions),
+  ])
     printError(warning);
   for (const { topic, partition } of leaderless)
     printError(

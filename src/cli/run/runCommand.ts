@@ -21,6 +21,7 @@ import { connectBrokerControl } from '../../services/run/remoteBrokers.ts';
 import { notRunResult, runFile } from '../../services/run/runFile.ts';
 import { describeSideEffect, type SideEffect } from '../../services/run/sideEffect.ts';
 import { type ClusterArguments, parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
+import { commandLineOptions } from '../common/commandLineOptions.ts';
 import {
   getTerminal,
   ignoreBrokenPipe,
@@ -130,6 +131,7 @@ async function runAll(
         registry,
         brokers,
         sendSettings,
+        runOptions: commandLineOptions,
         l10n: englishLocalizer,
         signal: stop.signal,
         onWarning,

@@ -2,12 +2,13 @@
  * Decides how an input becomes the messages of a topic: its encoders, its schema IDs and its partitioner.
  * Every front end calls `planPublishing`, and only translates its own options.
  */
-import { UsageError } from '../../base/errors.ts';
+
 import type { RecordSide } from '../../formats/schema/wire.ts';
 import { DefaultEncoders, type PublishTopic } from './encoding/defaultEncoders.ts';
 import type { SchemaTarget } from './encoding/exportedSchemas.ts';
 import type { PayloadEncoder, PayloadEncoders } from './encoding/payloadEncoders.ts';
-import { type EncoderOptions, loadSelectedEncoder } from './encoding/selectedEncoder.ts';
+import { type EncoderOptions, loadSelectedEncoder, omitSchemaId } from './encoding/selectedEncoder.ts';
+import { OptionError } from './optionError.ts';
 import { createSendSettings, type SendChoices, type SendSettings } from './send/sendSettings.ts';
 
 /** The explicit options. The topic decides each one that is undefined. */
@@ -20,21 +21,24 @@ export interface PublishPlan {
 }
 
 /**
- * @throws {UsageError} if the options are invalid, or select a schema that cannot be used
+ * @throws {OptionError} if the options are invalid, or select a schema that cannot be used
  * @throws {RegistryError} if the options select a schema, and the registry fails
  */
 export async function planPublishing(target: PublishTopic, choices: PublishChoices): Promise<PublishPlan> {
   const { service, topic, registry, onWarning } = target;
   const { mapsSchemaIds } = choices;
   if (mapsSchemaIds && registry === undefined)
-    throw new UsageError('--map-schema-ids requires a schema registry');
+    throw new OptionError('map-schema-ids', 'A schema registry is required.', { option: 'schema-registry' });
   const defaults = new DefaultEncoders(target, choices['no-schema-id']);
   const chooseEncoder = async (side: RecordSide): Promise<readonly [RecordSide, PayloadEncoder][]> => {
     const encoder = (await loadSelectedEncoder(choices, side, target)) ?? (await defaults.choose(side));
     if (encoder === undefined) return [];
     if (choices[`${side}-schema`] !== undefined && (await defaults.lacksSchemaId(side, encoder)))
-      throw new UsageError(
-        `The recent ${side}s in ${topic} have schema IDs, but no schema registry is selected. Add --schema-registry URL. To send no schema ID, add --no-schema-id.`,
+      throw new OptionError(
+        `${side}-schema`,
+        `The recent ${side}s in ${topic} have schema IDs, but no schema registry is selected.`,
+        { option: 'schema-registry' },
+        omitSchemaId,
       );
     return [[side, encoder]];
   };

@@ -2,6 +2,7 @@
  * Applies the time range, the filters and `--max` to the messages of `read`. It counts the messages that a
  * filter could not evaluate, and collects the warnings about `--where`.
  */
+
 import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import { compileConditions, type ExpressionCondition } from '../../formats/messages/filter/conditions.ts';
@@ -15,6 +16,7 @@ import { FilterWarningCollector } from '../../formats/messages/filter/filterWarn
 import { findUnsearchedPart } from '../../formats/messages/filter/findUnsearchedPart.ts';
 import { convertEnvelope, hasKey } from '../../formats/messages/filter/searchedForms.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
+import { appendRemedies, type OptionTable, type Remedy } from '../../formats/messages/remedy.ts';
 import type { ReadScope } from '../consume/readPlan.ts';
 import { createPrefilter, type DecoderLookup } from './createPrefilter.ts';
 import type { ScanRequest } from './scanRequest.ts';
@@ -35,14 +37,17 @@ export interface SelectionQuery extends Pick<ReadScope, 'from' | 'to'> {
 
 /** The maximum number of distinct error reasons. Further reasons are counted together. */
 const maxReasons = 5;
-const encodedFieldsWarning =
-  '--where: The decimals and dates of Kafka Connect were not decoded. To compare them, add --value-format connect-json.';
-const opaqueValuesWarning =
-  'Some values are binary, so only their bytes were searched. To decode them, add --value-format or --value-schema.';
+const encodedFieldsWarning = 'The decimals and dates of Kafka Connect were not decoded.';
+const decodeFields: Remedy = { option: 'value-format', value: 'connect-json', goal: 'To compare them, {0}.' };
+const opaqueValuesWarning = 'Some values are binary, so only their bytes were searched.';
+const decodeValues: readonly Remedy[] = [
+  { option: 'value-format', goal: 'To decode them, {0}.' },
+  { option: 'value-schema', goal: 'To decode them, {0}.' },
+];
 
 export class MessageSelection {
   readonly #query: SelectionQuery;
-  readonly #filterErrorCounts = new Map<string, number>();
+  readonly #filterErrorCounts = new Map<string, { count: number; remedies: readonly Remedy[] }>();
   readonly #warningCollector: FilterWarningCollector;
   readonly #reportedParts = new Set<string>();
   #remaining: number;
@@ -118,20 +123,25 @@ export class MessageSelection {
   }
 
   /** Returns the warnings about missing fields, types and binary data that no earlier call has returned. */
-  takeFieldWarnings(): readonly string[] {
+  takeFieldWarnings(options: OptionTable): readonly string[] {
     const warnings = this.#warningCollector.warnings.filter(({ part }) => !this.#reportedParts.has(part));
     for (const { part } of warnings) this.#reportedParts.add(part);
-    return warnings.map((warning) => escapeUnprintable(describeWarning(warning)));
+    return warnings.map((warning) => escapeUnprintable(describeWarning(warning, options)));
   }
 
   /** Returns one warning per error reason, and one if a missing format can explain an empty result. */
-  filterWarnings(): readonly string[] {
-    const warnings = [...this.#filterErrorCounts].map(
-      ([reason, count]) =>
+  filterWarnings(options: OptionTable): readonly string[] {
+    const warnings = [...this.#filterErrorCounts].map(([reason, { count, remedies }]) =>
+      addRemedies(
         `${count} ${count === 1 ? 'message' : 'messages'} could not be evaluated: ${escapeUnprintable(reason)}`,
+        remedies,
+        options,
+      ),
     );
-    if (this.#hasEncodedFields && this.hasNoMatch) warnings.push(encodedFieldsWarning);
-    if (this.#hasOpaqueValues && this.hasNoMatch) warnings.push(opaqueValuesWarning);
+    if (this.#hasEncodedFields && this.hasNoMatch)
+      warnings.push(addRemedies(`${options.where?.name}: ${encodedFieldsWarning}`, [decodeFields], options));
+    if (this.#hasOpaqueValues && this.hasNoMatch)
+      warnings.push(addRemedies(opaqueValuesWarning, decodeValues, options));
     return warnings;
   }
 
@@ -188,19 +198,28 @@ export class MessageSelection {
     const text = describeFailure(failure);
     const hasOwnCount = counts.has(text) || counts.size < maxReasons;
     const reason = hasOwnCount ? text : 'for other reasons';
-    counts.set(reason, (counts.get(reason) ?? 0) + 1);
+    const { undecoded } = failure;
+    const remedies: Remedy[] = [];
+    if (hasOwnCount && undecoded?.compression === 'gzip')
+      remedies.push({ option: `${undecoded.side}-format`, value: 'gzip' });
+    counts.set(reason, { count: (counts.get(reason)?.count ?? 0) + 1, remedies });
   }
 }
 
 function describeFailure(failure: EvaluationFailure): string {
   const { reason, suggestion, undecoded } = failure;
-  if (undecoded?.compression === 'gzip') return `${reason}. Add --${undecoded.side}-format gzip.`;
+  if (undecoded?.compression === 'gzip') return `${reason}.`;
   return suggestion ? describeEvaluationFailure(failure, englishLocalizer) : reason;
 }
 
-function describeWarning(warning: FilterWarning): string {
-  const problem = `--where: ${describeFilterWarning(warning, englishLocalizer)}`;
+function describeWarning(warning: FilterWarning, options: OptionTable): string {
+  const problem = `${options.where?.name}: ${describeFilterWarning(warning, englishLocalizer)}`;
   if (warning.kind !== 'binary') return problem;
   const { side, format = 'auto' } = warning;
-  return `${problem} Add ${side === undefined ? '--header-format auto' : `--${side}-format ${format}`}.`;
+  const value = side === undefined ? 'auto' : format;
+  return addRemedies(problem, [{ option: `${side ?? 'header'}-format`, value }], options);
+}
+
+function addRemedies(text: string, remedies: readonly Remedy[], options: OptionTable): string {
+  return appendRemedies(text, remedies, options, englishLocalizer);
 }

@@ -1,10 +1,22 @@
 /** The error for an invalid line in a message file or a data file. */
 import { fillPlaceholders, type Localizer } from '../../base/localizer.ts';
+import type { Remedy } from './remedy.ts';
 
-/** `message` is the reason in English. */
+/** The kinds of errors. Code compares these, and never the text of an error. */
+export type LineErrorCode =
+  | 'invalidMessage'
+  | 'invalidSyntax'
+  | 'notEncodable'
+  | 'missingEncoder'
+  | 'foreignSchemaId'
+  | 'tooLarge';
+
+/** `message` is the reason in English. It names no option, because `remedies` has them. */
 export class LineError extends Error {
   /** The line number, starting at 1. */
   readonly line: number;
+  code: LineErrorCode = 'invalidMessage';
+  remedies: readonly Remedy[] = [];
   readonly #template: string;
   readonly #values: readonly (string | number)[];
 
@@ -16,10 +28,18 @@ export class LineError extends Error {
     this.#values = values;
   }
 
+  withRemedies(code: LineErrorCode, ...remedies: readonly Remedy[]): this {
+    this.code = code;
+    this.remedies = remedies;
+    return this;
+  }
+
   localize(l10n: Localizer): string {
     return l10n.t(this.#template, ...this.#values);
   }
 }
 
 /** The input is not valid JSON, CSV or text. The user may have meant to publish it as plain lines. */
-export class FileSyntaxError extends LineError {}
+export class FileSyntaxError extends LineError {
+  override code: LineErrorCode = 'invalidSyntax';
+}

@@ -61,23 +61,6 @@ export function parseFilter(filter: string | undefined) {
   throw new Error(appendCorrection(`Invalid filter: ${reason}`, compiled.error, l10n));
 }
 
-/**
- * Replaces the options of the command line and of `.kafka` files in a shared text with the tools' arguments.
- */
-export function toArgumentNames(text: string): string {
-  return text
-    .replace(
-      /(?:--)?\b(key|value)-(format|schema|message)\b/g,
-      (_, side: string, name: string) => side + name.charAt(0).toUpperCase() + name.slice(1),
-    )
-    .replace(/--(partitioner|compression)\b/, '$1')
-    .replace('add --map-schema-ids', 'set mapSchemaIds to true')
-    .replace('add --no-map-schema-ids', 'set mapSchemaIds to false')
-    .replace('--map-schema-ids', 'mapSchemaIds')
-    .replace(/^--where/, 'filter')
-    .replace(/ If the whole line is the value.*| Add --header-format auto\./, '');
-}
-
 export const sendArguments = {
   partitioner: z.enum(partitionerChoices).optional().describe("Default auto, which follows the topic's keys"),
   compression: z.enum(compressionChoices).optional(),

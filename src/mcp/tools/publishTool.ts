@@ -3,20 +3,22 @@
 import { errorMessage } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import type { SentRecord } from '../../client/model.ts';
-import { EncodingError } from '../../client/produce/encoding/payloadEncoders.ts';
+import { OptionError } from '../../client/produce/optionError.ts';
 import { planPublishing } from '../../client/produce/planPublishing.ts';
 import { PublishPipeline } from '../../client/produce/publishPipeline.ts';
 import { SendError } from '../../client/produce/send/sendError.ts';
 import type { PublishWarning } from '../../client/produce/stages/publishStage.ts';
-import { suggestCompression } from '../../client/produce/stages/topicLimits.ts';
+import { listRemedies } from '../../client/produce/stages/topicLimits.ts';
 import type { StreamPublishFailure } from '../../client/produce/streamPublisher.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { LineError } from '../../formats/messages/lineError.ts';
+import type { Remedy } from '../../formats/messages/remedy.ts';
 import { z } from '../mcpLibraries.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
-import { nameArgument, sendArguments, toArgumentNames } from './messageSupport.ts';
+import { nameArgument, sendArguments } from './messageSupport.ts';
 import { encodeInput, messageArgument } from './publishInput.ts';
 import { capturePublishMark, publishMarks } from './publishMark.ts';
+import { appendArguments, publishOptions } from './toolOptions.ts';
 
 const input = z.strictObject({
   cluster: clusterArgument,
@@ -54,9 +56,11 @@ export const publishTool = defineTool({
     const sent = new Map<number, SentRecord>();
     const rejectInput = (error: unknown): never => {
       const place = error instanceof LineError ? `messages[${error.line}]: ` : '';
-      let reason = errorMessage(error) + suggestCompression(error, args.compression);
-      if (error instanceof EncodingError && error.hint !== undefined) reason += ` ${error.hint}`;
-      throw new Error(`No message was sent. ${place}${toArgumentNames(reason)}`);
+      const reason =
+        error instanceof OptionError
+          ? error.describe(publishOptions)
+          : appendArguments(errorMessage(error), listRemedies(error));
+      throw new Error(`No message was sent. ${place}${reason}`);
     };
     const target = {
       service,
@@ -66,7 +70,8 @@ export const publishTool = defineTool({
       folder: root,
       root,
       l10n: englishLocalizer,
-      onWarning: (text: string) => warnings.push(toArgumentNames(text)),
+      onWarning: (text: string, remedies?: readonly Remedy[]) =>
+        warnings.push(appendArguments(text, remedies)),
     };
     const plan = await planPublishing(target, {
       partitioner: args.partitioner,
@@ -82,10 +87,9 @@ export const publishTool = defineTool({
       ...target,
       encoders: plan.encoders,
       keepsPartition: false,
-      hintSyntax: 'options',
       produceOptions: { ...plan.sendSettings, signal },
-      onWarning: ({ kind, line, text }) =>
-        warnings.push(`messages[${line}]: ${toArgumentNames(text)}${warningHints[kind] ?? ''}`),
+      onWarning: ({ kind, line, text, remedies }) =>
+        warnings.push(`messages[${line}]: ${appendArguments(text, remedies)}${warningHints[kind] ?? ''}`),
       onAcknowledged: ({ line }, result) => sent.set(line, result),
     });
     const messages = await encodeInput(args.messages, plan, target).catch(rejectInput);
@@ -96,8 +100,11 @@ export const publishTool = defineTool({
     if (failure !== undefined) {
       const indexes = groupByOutcome(failure, sent, messages.length);
       if (indexes.failed.length < messages.length) publishMarks.set(service, mark);
-      const hint = toArgumentNames(suggestCompression(failure.error, args.compression));
-      throw new Error(`${describeOutcomes(indexes)}\nCause: ${errorMessage(failure.error)}${hint}`);
+      const cause = appendArguments(
+        errorMessage(failure.error),
+        listRemedies(failure.error, args.compression),
+      );
+      throw new Error(`${describeOutcomes(indexes)}\nCause: ${cause}`);
     }
     publishMarks.set(service, mark);
     return {

@@ -29,9 +29,9 @@ import {
   loadDecoders,
   nameArgument,
   parseFilter,
-  toArgumentNames,
   withStoredEnvelope,
 } from './messageSupport.ts';
+import { readOptions } from './toolOptions.ts';
 
 /** Less than the limit of a result, so that the cursor accounts for every omitted message. */
 const maxPageBytes = 28_000;
@@ -105,7 +105,8 @@ export const readTool = defineTool({
     const notes = [
       ...problems,
       decoder.schemaProblem,
-      ...[...selection.takeFieldWarnings(), ...selection.filterWarnings()].map(toArgumentNames),
+      ...selection.takeFieldWarnings(readOptions),
+      ...selection.filterWarnings(readOptions),
       ...plan.hints,
       await explainRemoval(cluster.service, plan.bounds),
       describeBlocked(plan),

@@ -10,7 +10,8 @@ import { z } from '../mcpLibraries.ts';
 import { rejectMaskedText } from '../secrets.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 import { resolveWorkspacePath } from '../workspacePath.ts';
-import { sendArguments, toArgumentNames } from './messageSupport.ts';
+import { sendArguments } from './messageSupport.ts';
+import { appendArguments, publishOptions } from './toolOptions.ts';
 
 export const runTool = defineTool({
   name: 'run',
@@ -49,8 +50,10 @@ Restricted Mode always applies: no files outside the workspace, no environment v
     const signal = AbortSignal.any([cancellation, timeout]);
     const context = { ...input, root, service, registry, brokers, signal, l10n: englishLocalizer };
     const warnings: string[] = [];
-    const sendSettings = createSendSettings(service, choices, (text) => warnings.push(toArgumentNames(text)));
-    const results = await runFile(input.file, { ...context, sendSettings });
+    const sendSettings = createSendSettings(service, choices, (text, remedies) =>
+      warnings.push(appendArguments(text, remedies)),
+    );
+    const results = await runFile(input.file, { ...context, sendSettings, runOptions: publishOptions });
     const problems = results.filter(({ state }) => state === 'failed' || state === 'errored');
     return {
       passed: problems.length === 0 && !timeout.aborted,
@@ -64,7 +67,7 @@ Restricted Mode always applies: no files outside the workspace, no environment v
         line: result.line + 1,
         title: result.title,
         state: result.state,
-        untrustedText: resultText(result).replace('fit with --compression', 'fit with compression'),
+        untrustedText: resultText(result),
       })),
     };
   },

@@ -22,10 +22,10 @@ import {
   loadDecoders,
   nameArgument,
   parseFilter,
-  toArgumentNames,
   withStoredEnvelope,
 } from './messageSupport.ts';
 import { publishMarks } from './publishMark.ts';
+import { readOptions } from './toolOptions.ts';
 
 /** The time after the deadline for reading the messages that arrived before it. */
 const graceMs = 5_000;
@@ -119,7 +119,7 @@ async function waitForMessage(topic: string, args: Arguments, cluster: ClusterHa
         : errorMessage(error),
     );
   const [record] = matchCounter.messages;
-  const warnings = matchCounter.describeWarnings(l10n).map(toArgumentNames);
+  const warnings = matchCounter.describeWarnings(l10n, readOptions);
   if (matchCounter.isMet) {
     // A `!=` with a wrong type or field name matches every message.
     const notes = warnings.length > 0 ? warnings : undefined;

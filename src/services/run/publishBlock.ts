@@ -15,7 +15,7 @@ import { countInDoubt } from '../../client/produce/send/sendError.ts';
 import { createSendSettings, type SendSettings } from '../../client/produce/send/sendSettings.ts';
 import { SentOffsets } from '../../client/produce/send/sentOffsets.ts';
 import { TopicComparison } from '../../client/produce/stages/topicComparison.ts';
-import { suggestCompression, type TopicLimits } from '../../client/produce/stages/topicLimits.ts';
+import { listRemedies, type TopicLimits } from '../../client/produce/stages/topicLimits.ts';
 import { chooseBatchMessages, type StreamPublishFailure } from '../../client/produce/streamPublisher.ts';
 import { type EncoderContext, type EncoderFailure, loadEncoder } from '../../client/schemas/encoder.ts';
 import { type ProducerPlan, planProducer } from '../../formats/kafkaFile/plan.ts';
@@ -32,8 +32,10 @@ import {
 } from '../../formats/kafkaFile/variables/scope.ts';
 import { describeUtcDate } from '../../formats/messages/jsonLines/utcDateNote.ts';
 import { LineError } from '../../formats/messages/lineError.ts';
+import { appendRemedies, type Remedy } from '../../formats/messages/remedy.ts';
 import { describeKafkaError } from '../savedClusters/failure.ts';
 import { allowMismatchPragma } from './checkBlockShape.ts';
+import { listBlockOptions, type RunOptions } from './listBlockOptions.ts';
 import { withEncoders } from './planEncoders.ts';
 import { checkClusterGuard, checkPartitionsExist } from './preconditions.ts';
 import { readRowFile } from './rowFile.ts';
@@ -44,6 +46,8 @@ export interface PublishContext extends EncoderContext {
   readonly l10n: Localizer;
   /** By default, keys follow the topic's partitioner, and nothing is compressed. */
   readonly sendSettings?: SendSettings;
+  /** The front end's options that a remedy can name, besides the lines of a block. */
+  readonly runOptions?: RunOptions;
   /** Returns the random seed of the next block. The same seeds generate the same data. */
   readonly nextRandomSeed?: () => number;
 }
@@ -156,7 +160,8 @@ export async function publishPrepared(
     comparesShape: !prepared.allowsMismatch,
     comparison: getComparison(prepared),
     maxBatchMessages: chooseBatchMessages(total),
-    onWarning: ({ line, text }) => warnings.push(withLocation(text, line, prepared)),
+    onWarning: ({ line, text, remedies }) =>
+      warnings.push(withLocation(withRemedies(text, remedies, context), line, prepared)),
     onProgress: (done) => onProgress?.(done, total),
     onAcknowledged: (message, result) => {
       const { text, timestamp } = message as BlockMessage;
@@ -209,19 +214,33 @@ function takeDateNotes({ plan, context, scope }: PreparedProducer): string[] {
 function getComparison({ plan, context }: PreparedProducer): TopicComparison {
   const topic = plan.topic.text;
   const byTopic = comparisons.get(context) ?? new Map<string, TopicComparison>();
-  const comparison = byTopic.get(topic) ?? new TopicComparison({ ...context, topic, hintSyntax: 'block' });
+  const comparison = byTopic.get(topic) ?? new TopicComparison({ ...context, topic, place: 'block' });
   comparisons.set(context, byTopic.set(topic, comparison));
   return comparison;
 }
 
 async function toFailure(thrown: unknown, prepared: PreparedProducer): Promise<PublishFailure> {
-  const { l10n, sendSettings } = prepared.context;
-  const hint = sendSettings === undefined ? '' : suggestCompression(thrown, sendSettings.compression);
+  const { context } = prepared;
+  const remedies = listRemedies(thrown, context.sendSettings?.compression);
   if (thrown instanceof LineError)
-    return { message: withLocation(thrown.localize(l10n) + hint, thrown.line, prepared) };
+    return {
+      message: withLocation(
+        withRemedies(thrown.localize(context.l10n), remedies, context),
+        thrown.line,
+        prepared,
+      ),
+    };
   const error = toKafkaError(thrown);
   const message = await describeError(error, prepared);
-  return { message: maskSecrets(message + hint, prepared.scope.variables), error };
+  return { message: maskSecrets(withRemedies(message, remedies, context), prepared.scope.variables), error };
+}
+
+function withRemedies(
+  text: string,
+  remedies: readonly Remedy[] | undefined,
+  { l10n, runOptions }: PublishContext,
+): string {
+  return appendRemedies(text, remedies, listBlockOptions(l10n, runOptions), l10n);
 }
 
 async function describeSendFailure(

@@ -126,7 +126,7 @@ describe('decoding with the CLI', () => {
     const { code, stdout, stderr } = await run(['publish', topic], line(3) + line(4));
     assert.deepEqual([code, stdout], [0, `2 messages sent to ${topic}\n`]);
     assert.deepEqual(stderr.split('\n'), [
-      'eddy: warning: line 1: The key does not have the format long, but the last 4 keys do. Add --key-format long.',
+      'eddy: warning: line 1: The key does not have the format long, but the last 4 keys do. To encode it like the others, add --key-format long.',
       'eddy: warning: line 1: The header type is missing, but the last 4 messages have it. Add "headers":{"type":"Order"}.',
       '',
     ]);

@@ -2,10 +2,12 @@
  * Chooses the encoders of a topic for which the user has selected none. The order of evidence is: the topic's
  * entry in `.eddy/schemas.json`, its subject, and its recent messages.
  */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { decodeLosslessText } from '../../../formats/messages/bytes.ts';
 import type { SchemaInfo } from '../../../formats/messages/decoded.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
+import type { Remedy } from '../../../formats/messages/remedy.ts';
 import type { RequestedSchema } from '../../../formats/schema/origin.ts';
 import { type RecordSide, readFrame } from '../../../formats/schema/wire.ts';
 import { trySampleTopic } from '../../formats/loadTopicShape.ts';
@@ -19,8 +21,7 @@ import { findTopicFormat, hasSchemaEntry, topicSchemaRequest } from './topicEnco
 export interface PublishTopic extends EncoderContext {
   readonly service: KeySampleSource;
   readonly topic: string;
-  /** Receives texts in the terms of the command line. */
-  onWarning(text: string): void;
+  onWarning(text: string, remedies?: readonly Remedy[]): void;
 }
 
 /** Fewer messages without a schema can be tests of a consumer's error handling. */
@@ -61,9 +62,9 @@ export class DefaultEncoders {
     const schema = loaded.encoder;
     if (framed.length === 0 && (await this.#isPlainTopic(side))) {
       const subject = `${topic}-${side}`;
-      this.#target.onWarning(
-        `The ${side}s are sent as text, like the recent ones in ${topic}. To use the subject ${subject}, add --${side}-schema ${subject}.`,
-      );
+      this.#target.onWarning(`The ${side}s are sent as text, like the recent ones in ${topic}.`, [
+        { option: `${side}-schema`, value: subject, goal: 'To use the subject, {0}.' },
+      ]);
       return undefined;
     }
     const encoder: PayloadEncoder = {

@@ -2,6 +2,7 @@
  * Preserves the meaning of exported keys and values in the target cluster. One that is encoded again keeps
  * its type. One that keeps its bytes must have a schema ID that the registry resolves to the same data.
  */
+
 import type { Localizer } from '../../../base/localizer.ts';
 import type { DecodedPayload } from '../../../formats/messages/decoded.ts';
 import {
@@ -12,6 +13,7 @@ import { jsonChecksum } from '../../../formats/messages/jsonLines/jsonChecksum.t
 import type { ParsedMessage } from '../../../formats/messages/jsonLines/readJsonLine.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';
 import { parseExactly } from '../../../formats/messages/messagePreview.ts';
+import type { Remedy } from '../../../formats/messages/remedy.ts';
 import {
   type RecordSide,
   readFrame,
@@ -26,7 +28,7 @@ import {
   needsEncoding,
   type PayloadEncoder,
   type PayloadEncoders,
-  withHint,
+  withOverrides,
   withPayload,
 } from './payloadEncoders.ts';
 import { TargetSchemas } from './targetSchemas.ts';
@@ -152,7 +154,7 @@ export class ExportedSchemas {
     }
     if (!encoder.isExplicit) {
       const template = '"{0}" was exported as {1}, but the topic has no schema of that type.';
-      throw withHint(new EncodingError(line, template, side, exported.name), side, encoder);
+      throw withOverrides(new EncodingError(line, template, side, exported.name), side, encoder);
     }
     const text = this.#l10n.t(
       '"{0}" was exported as {1}, but is encoded as {2}. To keep the type, register or select its schema.',
@@ -270,9 +272,8 @@ export class ExportedSchemas {
       if (this.#target.mapsSchemaIds || !losesFields(encoder, frame, encoded.bytes))
         return withPayload(message, side, encoded.bytes);
       const template = '"{0}" can lose Protobuf fields, because the schema in this registry differs.';
-      const error = new EncodingError(line, template, side);
-      error.hint = `To accept that, add --map-schema-ids. ${keepHint}`;
-      throw error;
+      const accept: Remedy = { option: 'map-schema-ids', goal: 'To accept that, {0}.' };
+      throw new EncodingError(line, template, side).withRemedies('foreignSchemaId', accept, keepBytes);
     }
     return undefined;
   }
@@ -288,12 +289,10 @@ export class ExportedSchemas {
   }
 }
 
-const keepHint = 'To keep the bytes, add --no-map-schema-ids.';
+const keepBytes: Remedy = { option: 'no-map-schema-ids', goal: 'To keep the bytes, {0}.' };
 
 function createIdError(line: number, text: string): EncodingError {
-  const error = new EncodingError(line, '{0}', text);
-  error.hint = keepHint;
-  return error;
+  return new EncodingError(line, '{0}', text).withRemedies('foreignSchemaId', keepBytes);
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Encodes the keys and values of a message file with a schema or with a format such as `long`. */
+
 import { isUtf8 } from 'node:buffer';
 import { fillPlaceholders } from '../../../base/localizer.ts';
 import { escapeUnprintable } from '../../../base/textWidth.ts';
@@ -11,8 +12,9 @@ import {
   schemaFieldNames,
 } from '../../../formats/messages/jsonLines/jsonLine.ts';
 import type { JsonMembers, ParsedMessage } from '../../../formats/messages/jsonLines/readJsonLine.ts';
-import { LineError } from '../../../formats/messages/lineError.ts';
+import { LineError, type LineErrorCode } from '../../../formats/messages/lineError.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';
+import type { Remedy } from '../../../formats/messages/remedy.ts';
 import { type RecordHeader, type RecordSide, readFrame } from '../../../formats/schema/wire.ts';
 import type { TopicEncoder } from '../../schemas/encoder.ts';
 
@@ -35,20 +37,7 @@ export type PayloadEncoders = ReadonlyMap<RecordSide, PayloadEncoder>;
 
 /** A key or value that its schema or format cannot represent. */
 export class EncodingError extends LineError {
-  /** A sentence that names the options that decide, in the terms of the command line. */
-  hint: string | undefined;
-}
-
-/** A decoded key or value of an export was edited, and its schema or format is unknown. */
-export class MissingEncoderError extends LineError {
-  readonly side: RecordSide;
-
-  constructor(line: number, side: RecordSide) {
-    const template =
-      '"{0}" was edited, but no schema or format is selected to encode it. Set one in .eddy/schemas.json, or remove "{1}" to send the text.';
-    super(line, template, side, exactFieldNames[side]);
-    this.side = side;
-  }
+  override code: LineErrorCode = 'notEncodable';
 }
 
 const errorTemplates = { key: 'The key cannot be encoded. {0}', value: 'The value cannot be encoded. {0}' };
@@ -60,30 +49,37 @@ const errorTemplates = { key: 'The key cannot be encoded. {0}', value: 'The valu
 export function encodeValue(value: Buffer, encoders: PayloadEncoders, line: number): Uint8Array {
   const [keyEncoder, encoder] = [encoders.get('key'), encoders.get('value')];
   if (keyEncoder?.isExplicit) {
-    const option = keyEncoder.schema === undefined ? '--key-format' : '--key-schema';
-    throw new EncodingError(line, `${option} requires lines with a key, such as {"key":1,"value":2}.`);
+    const error = new EncodingError(
+      line,
+      'A format or a schema is selected for the key, but there is no key.',
+    );
+    throw error.withRemedies('notEncodable', { option: 'key' });
   }
   if (encoder === undefined || isPlainString(encoder.format)) return value;
-  if (!isUtf8(value)) throw withHint(new EncodingError(line, 'This is not valid UTF-8.'), 'value', encoder);
+  if (!isUtf8(value))
+    throw withOverrides(new EncodingError(line, 'This is not valid UTF-8.'), 'value', encoder);
   const encoded = encodeText(value.toString(), encoder);
   if (typeof encoded !== 'string') return encoded;
-  throw withHint(new EncodingError(line, errorTemplates.value, encoded), 'value', encoder);
+  throw withOverrides(new EncodingError(line, errorTemplates.value, encoded), 'value', encoder);
 }
 
 function isPlainString(format: DataFormat): boolean {
   return format.name === 'string' && format.encoding === 'utf8';
 }
 
-/** Names the options that override the topic's encoder. */
-export function withHint(error: EncodingError, side: RecordSide, encoder: PayloadEncoder): EncodingError {
+/** Adds the options that override the topic's encoder. */
+export function withOverrides(
+  error: EncodingError,
+  side: RecordSide,
+  encoder: PayloadEncoder,
+): EncodingError {
   if (encoder.isExplicit || encoder.hasRule) return error;
-  error.hint = `To send the ${side} unchanged, add --${side}-format string.`;
-  if (encoder.format.name !== 'schema') return error;
-  const option = encoder.schema?.messages.length
-    ? `--${side}-message or --${side}-schema`
-    : `--${side}-schema`;
-  error.hint = `To select a schema, add ${option}. ${error.hint}`;
-  return error;
+  const remedies: Remedy[] = [];
+  const goal = 'To select a schema, {0}.';
+  if (encoder.schema?.messages.length) remedies.push({ option: `${side}-message`, goal });
+  if (encoder.format.name === 'schema') remedies.push({ option: `${side}-schema`, goal });
+  remedies.push({ option: `${side}-format`, value: 'string', goal: 'To send it unchanged, {0}.' });
+  return error.withRemedies(error.code, ...remedies);
 }
 
 /**
@@ -105,17 +101,28 @@ export function encodeTexts(
 /**
  * Encodes the key and value of a message from their JSON. A header that identifies their old schema is
  * dropped. A null key or value stays null.
- * @throws {MissingEncoderError}
- * @throws {EncodingError}
+ * @throws {LineError}
  */
 export function encodeMessage(parsed: EncoderInput, encoders: PayloadEncoders, line: number): MessageToSend {
-  for (const side of parsed.editedSides) if (!encoders.has(side)) throw new MissingEncoderError(line, side);
+  for (const side of parsed.editedSides) if (!encoders.has(side)) throw createMissingEncoderError(line, side);
   let { message } = parsed;
   if (encoders.size === 0) return message;
   for (const [side, encoder] of encoders)
     if (needsEncoding(parsed, side, encoder))
       message = withPayload(message, side, encodeSide(parsed.members, side, encoder, line));
   return message;
+}
+
+/** A decoded key or value of an export was edited, and its schema or format is unknown. */
+function createMissingEncoderError(line: number, side: RecordSide): LineError {
+  const template =
+    '"{0}" was edited, but no schema or format is selected to encode it. Set one in .eddy/schemas.json, or remove "{1}" to send the text.';
+  const goal = 'To encode it only this time, {0}.';
+  return new LineError(line, template, side, exactFieldNames[side]).withRemedies(
+    'missingEncoder',
+    { option: `${side}-schema`, goal },
+    { option: `${side}-format`, goal },
+  );
 }
 
 type EncoderInput = Pick<ParsedMessage, 'message' | 'editedSides' | 'encodedSides' | 'members'>;
@@ -174,8 +181,8 @@ function encodeSide(
   const json = members.get(side) ?? 'null';
   const wasDecoded = members.has(exactFieldNames[side]);
   if (!wasDecoded && isBase64Json(json)) {
-    const reason = `The ${side} contains undecoded bytes. Read it with --schema-registry or --${side}-schema.`;
-    throw new EncodingError(line, reason);
+    const template = '"{0}" contains undecoded bytes. Export it again with its registry or its schema.';
+    throw new EncodingError(line, template, side);
   }
   const [first, fallback] = listInterpretations(json, wasDecoded, encoder);
   const encoded = encodeText(first, encoder);
@@ -183,8 +190,10 @@ function encodeSide(
   const second = fallback === undefined ? encoded : encodeText(fallback, encoder);
   if (typeof second !== 'string') return second;
   const mayBeValue = encoder.isExplicit && side === 'value' && !members.has('offset');
-  const hint = mayBeValue ? ' If the whole line is the value, add --format text.' : '';
-  throw withHint(new EncodingError(line, errorTemplates[side], encoded + hint), side, encoder);
+  const error = new EncodingError(line, errorTemplates[side], encoded);
+  if (!mayBeValue) throw withOverrides(error, side, encoder);
+  const goal = 'If the whole line is the value, {0}.';
+  throw error.withRemedies('notEncodable', { option: 'format', value: 'text', goal });
 }
 
 /**

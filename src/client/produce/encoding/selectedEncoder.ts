@@ -1,13 +1,14 @@
 /** Loads the formats and schemas that the options of `publish` select for keys and values. */
 
-import { UsageError } from '../../../base/errors.ts';
 import { englishLocalizer } from '../../../base/localizer.ts';
 import { escapeUnprintable } from '../../../base/textWidth.ts';
 import { type DataFormat, readFormat } from '../../../formats/kafkaFile/formats.ts';
+import type { Remedy } from '../../../formats/messages/remedy.ts';
 import { parseSchemaOrigin, type RequestedSchema } from '../../../formats/schema/origin.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
 import { type EncoderFailure, loadEncoder } from '../../schemas/encoder.ts';
 import { RegistryError } from '../../schemas/registryService.ts';
+import { OptionError } from '../optionError.ts';
 import type { PublishTopic } from './defaultEncoders.ts';
 import type { PayloadEncoder } from './payloadEncoders.ts';
 import { topicSchemaRequest } from './topicEncoders.ts';
@@ -18,9 +19,11 @@ export type EncoderOptions = {
   readonly 'no-schema-id'?: boolean;
 };
 
+export const omitSchemaId: Remedy = { option: 'no-schema-id', goal: 'To send no schema ID, {0}.' };
+
 /**
  * Returns undefined if no option concerns the side.
- * @throws {UsageError} if the options are invalid or a schema cannot be used
+ * @throws {OptionError} if the options are invalid or a schema cannot be used
  * @throws {RegistryError} if the registry does not respond
  */
 export async function loadSelectedEncoder(
@@ -33,23 +36,22 @@ export async function loadSelectedEncoder(
   if (requested === undefined) return format && { format, isExplicit: true };
   const loaded = await loadEncoder({ ...requested, topic: target.topic, side }, target);
   if (loaded.failure?.cause === 'registry') throw new RegistryError('rejected', loaded.failure.message);
-  if (loaded.failure !== undefined) throw new UsageError(describeFailure(loaded.failure));
+  if (loaded.failure !== undefined) throw toOptionError(side, loaded.failure);
   const schema = loaded.encoder;
   return { format: { ...requested, name: 'schema', kind: schema.kind }, schema, isExplicit: true };
 }
 
-function describeFailure({ message, toRegister }: EncoderFailure): string {
-  const advice = toRegister?.file === undefined ? '' : ' To send no schema ID, add --no-schema-id.';
-  return `${escapeUnprintable(message)}${advice}`;
+function toOptionError(side: RecordSide, { message, toRegister }: EncoderFailure): OptionError {
+  const remedies = toRegister?.file === undefined ? [] : [omitSchemaId];
+  return new OptionError(`${side}-schema`, escapeUnprintable(message), ...remedies);
 }
 
 function parseFormatOption(options: EncoderOptions, side: RecordSide): DataFormat | undefined {
   const text = options[`${side}-format`];
   const parsed = text === undefined ? undefined : readFormat(text, false);
   if (parsed === undefined || 'value' in parsed) return parsed?.value;
-  throw new UsageError(
-    `--${side}-format: ${englishLocalizer.t(parsed.problem.template, ...parsed.problem.values)}`,
-  );
+  const { template, values } = parsed.problem;
+  throw new OptionError(`${side}-format`, englishLocalizer.t(template, ...values));
 }
 
 /** Returns undefined if the side uses no schema. */
@@ -64,21 +66,26 @@ function chooseSchema(
   if (schema === undefined) {
     if (format === undefined && message !== undefined) return { ...topicSchemaRequest, message };
     if (schemaFormat === undefined && message !== undefined)
-      throw new UsageError(`--${side}-message requires --${side}-schema`);
+      throw new OptionError(`${side}-message`, 'A message name requires a schema.', {
+        option: `${side}-schema`,
+      });
     if (options['no-schema-id'] && schemaFormat?.origin.type === 'subject')
-      throw new UsageError('--no-schema-id requires a schema file');
+      throw new OptionError('no-schema-id', 'A schema file is required.', { option: `${side}-schema` });
     return schemaFormat && { ...schemaFormat, message };
   }
   if (format !== undefined && schemaFormat?.origin.type !== 'subject')
-    throw new UsageError(
-      `--${side}-schema requires --${side}-format avro, protobuf or json-schema, or no format`,
+    throw new OptionError(
+      `${side}-format`,
+      'With a schema, use avro, protobuf or json-schema, or no format.',
     );
   let origin = parseSchemaOrigin(schema);
   if (!hasRegistry || options['no-schema-id']) {
-    const problem = options['no-schema-id']
-      ? '--no-schema-id requires a schema file'
-      : 'a subject requires --schema-registry URL';
-    if (origin.type === 'subject') throw new UsageError(`--${side}-schema ${schema}: ${problem}`);
+    if (origin.type === 'subject' && options['no-schema-id'])
+      throw new OptionError('no-schema-id', `A schema file is required, but ${schema} is a subject.`);
+    if (origin.type === 'subject')
+      throw new OptionError(`${side}-schema`, `The subject ${schema} requires a schema registry.`, {
+        option: 'schema-registry',
+      });
     origin = { type: 'file', path: origin.path };
   }
   return { kind: schemaFormat?.kind, origin, message };

@@ -1,4 +1,5 @@
 /** Selects the partitioner and the compression for one run: a command, a file, or a click on Publish. */
+import type { Remedy } from '../../../formats/messages/remedy.ts';
 import type { ProduceOptions } from '../../clusterService.ts';
 import type { CompressionChoice } from './batchCompression.ts';
 import { detectPartitioner, type KeySampleSource } from './detectPartitioner.ts';
@@ -21,20 +22,20 @@ export function followTopic(service: KeySampleSource): SendSettings {
 
 /**
  * The partitioner of a topic is chosen once, so that a key never changes its partition during the run.
- * @param onWarning receives at most one text per topic, in the terms of the command line
+ * @param onWarning receives at most one text per topic
  */
 export function createSendSettings(
   service: KeySampleSource,
   { partitioner = 'auto', compression }: SendChoices,
-  onWarning: (text: string) => void,
+  onWarning: (text: string, remedies: readonly Remedy[]) => void,
 ): SendSettings {
   const choose = async (topic: string, partitionCount: number): Promise<PartitionerName> => {
     if (partitioner !== 'auto') return partitioner;
     const detected = await detectPartitioner(service, topic, partitionCount);
     if (detected.partitioner === undefined && !detected.isComplete)
-      onWarning(
-        `Eddy could not read ${topic} to detect its partitioner, and uses murmur2. To select one, add --partitioner.`,
-      );
+      onWarning(`Eddy could not read ${topic} to detect its partitioner, and uses murmur2.`, [
+        { option: 'partitioner', goal: 'To select one, {0}.' },
+      ]);
     return detected.partitioner ?? 'murmur2';
   };
   const chosen = new Map<string, Promise<PartitionerName>>();

@@ -22,10 +22,9 @@ export function createStages(context: StageContext): readonly PublishStage[] {
 
 function createShapeStage(context: StageContext): PublishStage {
   const { comparison = new TopicComparison(context), onWarning } = context;
-  const warn = (line: number, text: string): void => onWarning({ kind: 'shape', line, text });
   let remaining = maxComparedMessages;
   return async (batch) => {
-    if (remaining > 0) await comparison.check(batch.slice(0, remaining), warn);
+    if (remaining > 0) await comparison.check(batch.slice(0, remaining), onWarning);
     remaining -= batch.length;
     return batch;
   };

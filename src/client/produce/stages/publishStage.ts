@@ -1,4 +1,5 @@
 /** The options of the publish pipeline, and the contract of its stages. */
+import type { Remedy } from '../../../formats/messages/remedy.ts';
 import type { ProduceOptions } from '../../clusterService.ts';
 import type { LineMessage } from '../input/messageReader.ts';
 import type { ComparedTopic } from './shapeWarner.ts';
@@ -11,6 +12,7 @@ export interface PublishWarning {
   readonly line: number;
   /** Localized. */
   readonly text: string;
+  readonly remedies?: readonly Remedy[];
 }
 
 export interface PipelineOptions extends ComparedTopic {

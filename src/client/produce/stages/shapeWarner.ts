@@ -1,6 +1,8 @@
 /** Warns if the messages to publish differ from the topic's recent messages, or else from its subject. */
 
 import type { Localizer } from '../../../base/localizer.ts';
+import { escapeUnprintable } from '../../../base/textWidth.ts';
+import type { Remedy } from '../../../formats/messages/remedy.ts';
 import {
   compareShape,
   minSampleSize,
@@ -34,26 +36,31 @@ export interface ComparedTopic {
   readonly choices?: TopicChoices | undefined;
   /** The encoders of a plan. A side without one, or with an explicit one, needs no schema ID. */
   readonly encoders?: PayloadEncoders | undefined;
-  /** If set, a warning ends with its fix: a command-line option, or a line of a PRODUCER block. */
-  readonly hintSyntax?: 'options' | 'block' | undefined;
+  /** The source of the messages, for the wording of a warning. The default is `message`. */
+  readonly place?: 'message' | 'block';
+}
+
+interface MessageWarning {
+  readonly text: string;
+  readonly remedies: readonly Remedy[];
 }
 
 /** Returns the localized warnings about a message. */
-export type ShapeWarner = (message: LineMessage) => readonly string[];
+export type ShapeWarner = (message: LineMessage) => readonly MessageWarning[];
+
+const allowMismatch: Remedy = { option: 'allow-mismatch', goal: 'If this is intended, {0}.' };
 
 export async function createShapeWarner(target: ComparedTopic): Promise<ShapeWarner> {
-  const { service, registry, topic, root, l10n } = target;
+  const { service, registry, topic, root, l10n, place = 'message' } = target;
   const teamChoices = target.choices ?? (await findNearestChoices(root, root));
   const decoder = createTopicDecoder(topic, { registry, teamChoices, detects: true, skipsLarge: true, l10n });
   const shape = await loadTopicShape(service, topic, decoder);
-  const place = target.hintSyntax === 'block' ? 'block' : 'message';
   const checkShape: ShapeWarner = (message) => {
     if (shape === undefined) return [];
-    return compareShape(message, shape).map(
-      (warning) =>
-        l10n.t(selectTemplate(warning, place), ...warning.values) +
-        formatHint(warning, message, shape, target),
-    );
+    return compareShape(message, shape).map((warning) => ({
+      text: l10n.t(selectTemplate(warning, place), ...warning.values),
+      remedies: [...listFixes(warning, message, shape), allowMismatch],
+    }));
   };
   if (shape !== undefined && shape.sampleSize >= minSampleSize) return checkShape;
   const checkSubjects = await createSubjectWarner(target, teamChoices);
@@ -62,8 +69,8 @@ export async function createShapeWarner(target: ComparedTopic): Promise<ShapeWar
 
 /** Reports a key or a value that has a subject but no schema ID. */
 async function createSubjectWarner(target: ComparedTopic, choices: TopicChoices): Promise<ShapeWarner> {
-  const { registry, topic } = target;
-  const warnings: { readonly side: RecordSide; readonly text: string }[] = [];
+  const { registry, topic, l10n } = target;
+  const warnings: (MessageWarning & { readonly side: RecordSide })[] = [];
   for (const side of ['key', 'value'] as const) {
     const { subject = `${topic}-${side}`, frame } = findTopicChoice(choices, topic, side) ?? {};
     if (registry === undefined || frame === 'none') continue;
@@ -77,46 +84,36 @@ async function createSubjectWarner(target: ComparedTopic, choices: TopicChoices)
     // The warning is only advice, so a registry that fails does not prevent publishing.
     const versions = await lookup.catch(() => undefined);
     if (versions === undefined) break;
-    if (versions.length > 0) warnings.push({ side, text: describeMissingId(side, subject, target) });
+    if (versions.length > 0) warnings.push({ side, ...describeMissingId(side, subject, l10n) });
   }
   const lacksId = (side: RecordSide, { [side]: bytes, headers = [] }: LineMessage): boolean =>
     !!bytes && readFrame(side, bytes, headers, registry?.idBytes) === undefined;
-  return (message) => warnings.filter(({ side }) => lacksId(side, message)).map(({ text }) => text);
+  return (message) => warnings.filter(({ side }) => lacksId(side, message));
 }
 
-function describeMissingId(side: RecordSide, subject: string, { l10n, hintSyntax }: ComparedTopic): string {
-  const problem =
+function describeMissingId(side: RecordSide, subject: string, l10n: Localizer): MessageWarning {
+  const text =
     side === 'key'
       ? l10n.t('The key has no schema ID, but the registry has the subject {0}.', subject)
       : l10n.t('The value has no schema ID, but the registry has the subject {0}.', subject);
-  if (hintSyntax === 'options') return `${problem} Add --${side}-schema '${subject}'.`;
-  if (hintSyntax === 'block')
-    return `${problem} ${l10n.t('Set "{0}-format:" in the block to avro, protobuf or json-schema.', side)}`;
-  return problem;
+  return { text, remedies: [{ option: `${side}-schema`, value: subject }] };
 }
 
-/** Expresses the fix in the terms of the front end. */
-function formatHint(
-  { field, values, fix }: ShapeWarning,
-  message: LineMessage,
-  shape: TopicShape,
-  { l10n, hintSyntax }: ComparedTopic,
-): string {
-  if (hintSyntax === undefined) return '';
-  if (hintSyntax === 'block')
-    return ` ${l10n.t('If this is intended, add "-- @allow-mismatch" to the block.')}`;
+/** Converts the form's fix to options. */
+function listFixes({ field, values, fix }: ShapeWarning, message: LineMessage, shape: TopicShape): Remedy[] {
   const { example } = selectTypeShape(message, shape, minSampleSize);
   const lacksKey = field === 'key' && message.key === undefined;
   const blank = { ...example, key: '', keyFormat: '', valueFormat: '', headers: [] };
   const fixed = lacksKey ? example : (fix?.apply(blank) ?? blank);
   if (field === 'headers') {
     const header = example.headers.findLast(({ key }) => key === values[1]);
-    return header === undefined || header.format
-      ? ''
-      : ` Add "headers":${JSON.stringify({ [header.key]: header.value })}.`;
+    if (header === undefined || header.format) return [];
+    return [{ option: 'headers', value: escapeUnprintable(JSON.stringify({ [header.key]: header.value })) }];
   }
   const [format, schema] = [fixed[`${field}Format`], fixed[`${field}Schema`]];
-  const option = format && (schema ? `--${field}-schema '${schema}'` : `--${field}-format ${format}`);
-  if (fixed.key !== '') return ` Send lines such as {"key":…,"value":…}${option && `, with ${option}`}.`;
-  return option && ` Add ${option}.`;
+  const remedies: Remedy[] = fixed.key === '' ? [] : [{ option: 'key' }];
+  if (format === '') return remedies;
+  const goal = 'To encode it like the others, {0}.';
+  if (schema) return [...remedies, { option: `${field}-schema`, value: escapeUnprintable(schema), goal }];
+  return [...remedies, { option: `${field}-format`, value: format, goal }];
 }

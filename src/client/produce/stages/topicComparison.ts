@@ -1,4 +1,5 @@
 /** Compares the messages to publish with the shape, the subjects and the schema frames of their topic. */
+
 import { escapeUnprintable } from '../../../base/textWidth.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';
 import {
@@ -9,6 +10,7 @@ import {
 } from '../../../formats/messages/shape/frameStyle.ts';
 import { trySampleTopic } from '../../formats/loadTopicShape.ts';
 import type { LineMessage } from '../input/messageReader.ts';
+import type { PublishWarning } from './publishStage.ts';
 import { type ComparedTopic, createShapeWarner, type ShapeWarner } from './shapeWarner.ts';
 
 const maxWarnings = 10;
@@ -24,25 +26,28 @@ export class TopicComparison {
     this.#target = target;
   }
 
-  async check(batch: readonly LineMessage[], onWarning: (line: number, text: string) => void): Promise<void> {
+  async check(batch: readonly LineMessage[], onWarning: (warning: PublishWarning) => void): Promise<void> {
     this.#shapeWarner ??= createShapeWarner(this.#target);
     const checkShape = await this.#shapeWarner;
     if (batch.some(hasIdPrefix)) this.#frameStyles ??= loadFrameStyles(this.#target);
     const styles = (await this.#frameStyles) ?? {};
     for (const message of batch) {
-      for (const text of [...checkShape(message), ...this.#checkFrames(message, styles)]) {
+      for (const { text, remedies = [] } of [...checkShape(message), ...this.#checkFrames(message, styles)]) {
         if (this.#reported.has(text) || this.#reported.size >= maxWarnings) continue;
         this.#reported.add(text);
-        onWarning(message.line, escapeUnprintable(text));
+        onWarning({ kind: 'shape', line: message.line, text: escapeUnprintable(text), remedies });
       }
     }
   }
 
   /** Warns if the topic uses a frame that Eddy cannot write. */
-  #checkFrames(message: MessageToSend, styles: FrameStyles): readonly string[] {
+  #checkFrames(message: MessageToSend, styles: FrameStyles): ReturnType<ShapeWarner> {
     if (!hasIdPrefix(message)) return [];
     const { l10n } = this.#target;
-    return checkFrameStyles(message, styles).map(({ template, values }) => l10n.t(template, ...values));
+    return checkFrameStyles(message, styles).map(({ template, values }) => ({
+      text: l10n.t(template, ...values),
+      remedies: [],
+    }));
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { LineError } from '../../../formats/messages/lineError.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';
+import type { Remedy } from '../../../formats/messages/remedy.ts';
 import type { ClusterService } from '../../clusterService.ts';
 import { KafkaError } from '../../errors.ts';
 import type { LineMessage } from '../input/messageReader.ts';
@@ -81,13 +82,13 @@ export function checkLimits(
     throw new LineError(line, 'The topic has no partition {0}. Partitions: {1}.', partition, partitionCount);
 }
 
-class MessageSizeError extends LineError {}
+const compress: Remedy = { option: 'compression', value: 'gzip', goal: 'It may fit if you {0}.' };
 
-/** Returns a sentence to append to a size error, in the terms of the command line. Otherwise empty. */
-export function suggestCompression(error: unknown, compression: CompressionChoice = 'none'): string {
-  const isRejected = error instanceof KafkaError && error.name === 'MESSAGE_TOO_LARGE';
-  const isTooLarge = isRejected || error instanceof MessageSizeError;
-  return isTooLarge && compression === 'none' ? ' It may fit with --compression gzip.' : '';
+/** Returns the remedies of an error from checking or sending messages. */
+export function listRemedies(error: unknown, compression: CompressionChoice = 'none'): readonly Remedy[] {
+  if (error instanceof LineError) return error.remedies;
+  const isTooLarge = error instanceof KafkaError && error.name === 'MESSAGE_TOO_LARGE';
+  return isTooLarge && compression === 'none' ? [compress] : [];
 }
 
 function checkSize(message: LineMessage, maxBytes: number, compression: CompressionChoice): void {
@@ -97,7 +98,7 @@ function checkSize(message: LineMessage, maxBytes: number, compression: Compress
   if (isOptional && sizeBytes <= maxBytes) return;
   if (codec === undefined) {
     const template = 'The message has {0} bytes, but the topic allows {1} (max.message.bytes).';
-    throw new MessageSizeError(message.line, template, sizeBytes, maxBytes);
+    throw new LineError(message.line, template, sizeBytes, maxBytes).withRemedies('tooLarge', compress);
   }
   // Compression makes random bytes larger, but never doubles a batch.
   if (2 * sizeBytes <= maxBytes) return;
@@ -106,7 +107,7 @@ function checkSize(message: LineMessage, maxBytes: number, compression: Compress
   const compressedBytes = packed.encodeBatch([0], 0, { codec }).length;
   if (compressedBytes <= maxBytes) return;
   const template = 'The compressed message has {0} bytes, but the topic allows {1} (max.message.bytes).';
-  throw new MessageSizeError(message.line, template, compressedBytes, maxBytes);
+  throw new LineError(message.line, template, compressedBytes, maxBytes).withRemedies('tooLarge');
 }
 
 const batchHeaderBytes = 61;

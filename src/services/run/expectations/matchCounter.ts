@@ -9,6 +9,8 @@ import { FilterWarningCollector } from '../../../formats/messages/filter/filterW
 import { ignoreTypes, type LazyWarnings } from '../../../formats/messages/filter/mismatch/ignoreTypes.ts';
 import { maxJsonBytes } from '../../../formats/messages/filter/recordFields.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
+import { appendRemedies, type OptionTable } from '../../../formats/messages/remedy.ts';
+import { listBlockOptions } from '../listBlockOptions.ts';
 import { maxReportedMessages, recordLines } from '../outcome.ts';
 import {
   findBinarySide,
@@ -155,7 +157,7 @@ export class MatchCounter {
     return this.#conditions.flatMap((condition) => explainMismatch(condition, record, l10n) ?? []);
   }
 
-  describeWarnings(l10n: Localizer): readonly string[] {
+  describeWarnings(l10n: Localizer, options: OptionTable = listBlockOptions(l10n)): readonly string[] {
     const warnings = [...this.#warningCollector.warnings];
     for (const warning of this.#typeMismatch?.warnings ?? []) {
       if (!warnings.some(({ part }) => part === warning.part)) warnings.push(warning);
@@ -163,14 +165,14 @@ export class MatchCounter {
     const texts = warnings.map((warning) => {
       const problem = describeFilterWarning(warning, l10n);
       if (warning.kind !== 'binary' || warning.side === undefined) return problem;
-      const { side, format } = warning;
-      const advice =
-        format === undefined
-          ? l10n.t('Add "{0}-format:" with the format of the data.', side)
-          : l10n.t('Add "{0}-format: {1}".', side, format);
-      return `${problem} ${advice}`;
+      return appendRemedies(
+        problem,
+        [{ option: `${warning.side}-format`, value: warning.format }],
+        options,
+        l10n,
+      );
     });
-    const notes = [...this.#describeUncounted(warnings, l10n)];
+    const notes = [...this.#describeUncounted(warnings, l10n, options)];
     const hasTooFewMatches = this.#matchCount < (this.#expected.count ?? 1);
     const mayMissMatches = this.#expected.count === 0 && this.isMet;
     if ((hasTooFewMatches || mayMissMatches) && this.#packedMatchCount > 0) {
@@ -224,13 +226,17 @@ export class MatchCounter {
     return { sentence, title, record };
   }
 
-  #describeUncounted(warnings: readonly FilterWarning[], l10n: Localizer): readonly string[] {
+  #describeUncounted(
+    warnings: readonly FilterWarning[],
+    l10n: Localizer,
+    options: OptionTable,
+  ): readonly string[] {
     if (this.isDecided) return [];
     const notes: string[] = [];
     const hasBinaryWarning = warnings.some(({ kind, part }) => kind === 'binary' && part === 'value');
     if (this.#opaqueCount > 0 && !hasBinaryWarning) {
       const problem = l10n.t('Binary values that may match after decoding: {0}.', this.#opaqueCount);
-      notes.push(`${problem} ${l10n.t('Add "{0}-format:" with the format of the data.', 'value')}`);
+      notes.push(appendRemedies(problem, [{ option: 'value-format' }], options, l10n));
     }
     if (this.#compressedCount > 0) {
       notes.push(

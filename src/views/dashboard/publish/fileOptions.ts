@@ -1,4 +1,5 @@
 /** The options of the file preview. They match the options of `eddy publish`. */
+
 import type { Localizer } from '../../../base/localizer.ts';
 import { encodingNames, type TextEncoding, textEncodings } from '../../../base/textEncoding.ts';
 import type { EncodingCandidate } from '../../../client/produce/input/inputEncoding.ts';
@@ -13,6 +14,12 @@ import {
   type MessageOverrides,
   parseHeaderOption,
 } from '../../../formats/messages/input/messageOverrides.ts';
+import {
+  appendRemedies,
+  type OptionTable,
+  type OptionWording,
+  type Remedy,
+} from '../../../formats/messages/remedy.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 
 export interface FileOptions extends MessageOverrides {
@@ -68,6 +75,53 @@ export function describeFileOptions(context: FileOptionsContext): readonly strin
   return listRows(context)
     .filter(({ current }) => current !== undefined)
     .map(({ label, current }) => `${label}: ${current}`);
+}
+
+/** Appends the remedies that the preview of a file offers. */
+export function appendFileRemedies(
+  text: string,
+  remedies: readonly Remedy[] | undefined,
+  l10n: Localizer,
+): string {
+  const toRow = (name: string, describeValue = (value?: string) => value): OptionWording => ({
+    name,
+    describeUse(value) {
+      const path = [l10n.t('Options…'), name, describeValue(value)].filter((part) => part !== undefined);
+      return l10n.t('select "{0}"', path.join(' > '));
+    },
+  });
+  const describeFormat = (name?: string): string | undefined => {
+    const format = inputFormats.find((candidate) => candidate === name);
+    return format && describeInputFormat(format, l10n);
+  };
+  // Publish Without Encoding is a button of the notification, so the text does not repeat it.
+  const options: OptionTable = {
+    format: toRow(l10n.t('File format'), describeFormat),
+    encoding: toRow(l10n.t('Text encoding')),
+    separator: undefined,
+    'key-separator': toRow(l10n.t('Key separator')),
+    'parse-headers': toRow(l10n.t('Headers in lines')),
+    'null-marker': toRow(l10n.t('Null marker')),
+    'key-format': undefined,
+    'key-schema': undefined,
+    'key-message': undefined,
+    'value-format': undefined,
+    'value-schema': undefined,
+    'value-message': undefined,
+    'header-format': undefined,
+    'schema-registry': undefined,
+    'no-schema-id': undefined,
+    'map-schema-ids': toRow(l10n.t('Schema IDs'), () => describeMapping(true, l10n)),
+    'no-map-schema-ids': toRow(l10n.t('Schema IDs'), () => describeMapping(false, l10n)),
+    partitioner: undefined,
+    'keep-partition': undefined,
+    compression: undefined,
+    where: undefined,
+    key: undefined,
+    headers: undefined,
+    'allow-mismatch': undefined,
+  };
+  return appendRemedies(text, remedies, options, l10n);
 }
 
 /** Replaces the command-line flags in a warning of the reader with the names of these options. */

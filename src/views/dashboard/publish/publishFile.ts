@@ -20,7 +20,7 @@ import { checkFile, type FileSettings, type FileTarget } from './checkFile.ts';
 import { confirmFile, type FileChoice } from './confirmFile.ts';
 import { confirmShape } from './confirmShape.ts';
 import { type FileApproval, fromStoredOptions, listRisks, toStoredOptions } from './fileApproval.ts';
-import { editFileOptions, pickEncoding, toOptionNames } from './fileOptions.ts';
+import { appendFileRemedies, editFileOptions, pickEncoding, toOptionNames } from './fileOptions.ts';
 import { createEncoderContext } from './publishScope.ts';
 import { sendFile } from './sendFile.ts';
 import { ensurePeriod, getUnencodedLabel, loadFileEncoders, noEncoders } from './topicEncoding.ts';
@@ -65,7 +65,11 @@ export function checkFileSize(host: HostDialogs, { name, sizeBytes }: OpenedFile
 }
 
 export function describeUnsentLine(name: string, error: LineError, l10n: Localizer): string {
-  const reason = toOptionNames(ensurePeriod(error.localize(l10n)), l10n);
+  const reason = appendFileRemedies(
+    toOptionNames(ensurePeriod(error.localize(l10n)), l10n),
+    error.remedies,
+    l10n,
+  );
   return l10n.t('{0}, line {1}: {2} Nothing was sent.', name, error.line, reason);
 }
 

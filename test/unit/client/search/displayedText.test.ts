@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { deflateSync, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
+import { commandLineOptions } from '../../../../src/cli/common/commandLineOptions.ts';
 import { parseReadArguments } from '../../../../src/cli/read/readArguments.ts';
 import { type DecoderOptions, RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
 import { createPrefilter } from '../../../../src/client/search/createPrefilter.ts';
@@ -260,7 +261,7 @@ describe('messages that were not searched completely', () => {
   const listWarnings = (option: string, messages: readonly StoredRecord[]): readonly string[] => {
     const selection = select(option);
     assert.deepEqual(selection.select(messages), []);
-    return selection.filterWarnings();
+    return selection.filterWarnings(commandLineOptions);
   };
 
   it('are counted if they exceed the size limit', () => {

@@ -1,5 +1,7 @@
 /** Tests which messages `eddy read` prints and when it stops reading. */
+
 import assert from 'node:assert/strict';
+import { commandLineOptions } from '../../../../src/cli/common/commandLineOptions.ts';
 import { parseReadArguments } from '../../../../src/cli/read/readArguments.ts';
 import { MessageSelection } from '../../../../src/client/search/messageSelection.ts';
 import { codecs } from '../../../../src/formats/compression/codecs.ts';
@@ -93,18 +95,18 @@ describe('MessageSelection', () => {
 
   it('warns once about a misspelt field, also if --search excludes every message', () => {
     const selection = select('--where', 'has(value.ta)', '--search', 'absent');
-    assert.deepEqual(selection.takeFieldWarnings(), []);
+    assert.deepEqual(selection.takeFieldWarnings(commandLineOptions), []);
     selection.select(records('CreateTime', 1, 2));
-    assert.deepEqual(selection.takeFieldWarnings(), [
+    assert.deepEqual(selection.takeFieldWarnings(commandLineOptions), [
       '--where: No message that was read has value.ta. Did you mean value.at?',
     ]);
-    assert.deepEqual(selection.takeFieldWarnings(), []);
+    assert.deepEqual(selection.takeFieldWarnings(commandLineOptions), []);
   });
 
   it('suggests a format option for a binary key that is compared with a number', () => {
     const selection = select('--where', 'key == 42');
     selection.select(records('CreateTime', 1).map((record) => ({ ...record, key: Buffer.alloc(8) })));
-    assert.deepEqual(selection.takeFieldWarnings(), [
+    assert.deepEqual(selection.takeFieldWarnings(commandLineOptions), [
       '--where: Cannot filter by key because it is binary data. Add --key-format long.',
     ]);
   });
@@ -112,14 +114,16 @@ describe('MessageSelection', () => {
   it('counts the messages that the filter could not evaluate, by reason', () => {
     const selection = select('--where', 'value.at > 1');
     assert.deepEqual(timestamps(selection.select(records('CreateTime', 1, 2, 3, 4, 5))), [3, 5]);
-    assert.deepEqual(selection.filterWarnings(), ['2 messages could not be evaluated: value is a string']);
+    assert.deepEqual(selection.filterWarnings(commandLineOptions), [
+      '2 messages could not be evaluated: value is a string',
+    ]);
   });
 
   it('counts five reasons separately, and the others together', () => {
     const tests = [({ offset }: StoredRecord) => ({ reason: `reason ${offset % 7}` }) as never];
     const selection = new MessageSelection({ ...parseReadArguments(['orders'], 0), tests });
     selection.select(records('CreateTime', 1, 2, 3, 4, 5, 6, 7, 8));
-    assert.deepEqual(selection.filterWarnings(), [
+    assert.deepEqual(selection.filterWarnings(commandLineOptions), [
       '2 messages could not be evaluated: reason 0',
       ...[1, 2, 3, 4].map((id) => `1 message could not be evaluated: reason ${id}`),
       '2 messages could not be evaluated: for other reasons',

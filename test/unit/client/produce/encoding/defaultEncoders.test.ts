@@ -128,7 +128,10 @@ describe('the schema of new JSON', () => {
 
   it('names the option that sends text if the registry fails', async () => {
     const encoders = await planEncoders({}, 'orders', failingRegistry, { recent: fromHex(order) });
-    assert.throws(() => encodeTexts('', [line], encoders), { hint: /--value-format string/ });
+    assert.throws(
+      () => encodeTexts('', [line], encoders),
+      (error: EncodingError) => error.remedies.some(({ value }) => value === 'string'),
+    );
   });
 
   it('suggests no option that would bypass a rule', async () => {
@@ -136,7 +139,7 @@ describe('the schema of new JSON', () => {
     const encoders = await planEncoders({}, 'orders', registry);
     assert.throws(
       () => encodeTexts('', [line], encoders),
-      (error) => error instanceof EncodingError && error.hint === undefined,
+      (error) => error instanceof EncodingError && error.remedies.length === 0,
     );
   });
 

@@ -93,7 +93,7 @@ describe('the type of an exported message', () => {
     const edited = payment.replace('"cents":7', '"cents":8');
     assert.equal(
       await publish(edited, createRegistry({ 't-value': record('Refund') })),
-      '1 "value" was exported as Payment, but the topic has no schema of that type.',
+      '1 "value" was exported as Payment, but the topic has no schema of that type. To select a schema, add --value-schema. To send it unchanged, add --value-format string.',
     );
   });
 

@@ -1,7 +1,10 @@
 /** Plans publishing to a topic whose recent messages are given. */
+import { UsageError } from '../../../../../src/base/errors.ts';
 import { englishLocalizer as l10n } from '../../../../../src/base/localizer.ts';
+import { commandLineOptions } from '../../../../../src/cli/common/commandLineOptions.ts';
 import type { PublishTopic } from '../../../../../src/client/produce/encoding/defaultEncoders.ts';
 import type { PayloadEncoders } from '../../../../../src/client/produce/encoding/payloadEncoders.ts';
+import { OptionError } from '../../../../../src/client/produce/optionError.ts';
 import { type PublishChoices, planPublishing } from '../../../../../src/client/produce/planPublishing.ts';
 import type { KeySampleSource } from '../../../../../src/client/produce/send/detectPartitioner.ts';
 import type { RegistryService } from '../../../../../src/client/schemas/registryService.ts';
@@ -18,13 +21,18 @@ export interface TopicState {
   onWarning?(text: string): void;
 }
 
+/** An error has the text of the command line. */
 export async function planEncoders(
   options: PublishChoices,
   topic: string,
   registry: RegistryService | undefined,
   state: TopicState = {},
 ): Promise<PayloadEncoders> {
-  return (await planPublishing(await createTarget(topic, registry, state), options)).encoders;
+  try {
+    return (await planPublishing(await createTarget(topic, registry, state), options)).encoders;
+  } catch (error) {
+    throw error instanceof OptionError ? new UsageError(error.describe(commandLineOptions)) : error;
+  }
 }
 
 export async function createTarget(

@@ -89,9 +89,9 @@ describe('eddy publish with a schema', () => {
   });
 
   it('rejects schema options that cannot be applied', async () => {
-    await assert.rejects(planEncoders(valueOptions, 'orders', undefined), /requires --schema-registry/);
-    await assert.rejects(read({ ...valueOptions, 'no-schema-id': true }), /requires a schema file/);
-    assert.match((await read(keyAndValueOptions, '{"id":1}')).error, /requires lines with a key/);
+    await assert.rejects(planEncoders(valueOptions, 'orders', undefined), /requires a schema registry/);
+    await assert.rejects(read({ ...valueOptions, 'no-schema-id': true }), /A schema file is required/);
+    assert.match((await read(keyAndValueOptions, '{"id":1}')).error, /but there is no key/);
   });
 });
 
@@ -135,7 +135,7 @@ describe('eddy publish with a format', () => {
 
   it('encodes the text of an export, and names the option that requires keys', async () => {
     assert.deepEqual(await readHex(formats('short'), '{"offset":0,"key":"7","value":null}'), ['0007 null']);
-    assert.match((await read(formats('short'), 'text')).error, /^1 --key-format requires/);
+    assert.match((await read(formats('short'), 'text')).error, /^1 .* there is no key\. Send lines such as/);
   });
 
   it('rejects text that is not entirely a number', async () => {
@@ -150,7 +150,10 @@ describe('eddy publish with a format', () => {
 
   it('rejects an unknown format, and a format that contradicts the schema', async () => {
     await assert.rejects(read(formats('auto')), /--key-format: Unknown format "auto"/);
-    await assert.rejects(read({ ...valueOptions, 'value-format': 'long' }), /requires --value-format avro/);
+    await assert.rejects(
+      read({ ...valueOptions, 'value-format': 'long' }),
+      /use avro, protobuf or json-schema/,
+    );
     await assert.rejects(read({ ...valueOptions, 'value-format': 'protobuf' }), /The schema is avro/);
   });
 });
@@ -255,11 +258,11 @@ describe('eddy publish in a project', () => {
     );
     await assert.rejects(
       encode('orders', { ...options, 'value-format': 'long' }),
-      /--value-message requires --value-schema/,
+      /A message name requires a schema/,
     );
     await assert.rejects(
       encode('orders', { 'value-format': 'avro', 'no-schema-id': true }),
-      /requires a schema file/,
+      /A schema file is required/,
     );
   });
 

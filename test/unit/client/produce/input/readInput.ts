@@ -1,6 +1,8 @@
 /** Reads a message file or a stream in a test. */
+
 import { Readable } from 'node:stream';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
+import { appendFlags } from '../../../../../src/cli/common/commandLineOptions.ts';
 import {
   type LineMessage,
   type MessageReaderOptions,
@@ -26,6 +28,6 @@ export async function readInput(input: Input, options: Partial<MessageReaderOpti
     return { messages, warnings, error: '' };
   } catch (error) {
     if (!(error instanceof LineError)) throw error;
-    return { messages, warnings, error: `${error.line} ${error.message}` };
+    return { messages, warnings, error: `${error.line} ${appendFlags(error.message, error.remedies)}` };
   }
 }

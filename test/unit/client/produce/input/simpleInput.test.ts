@@ -89,7 +89,7 @@ describe('the key, header and partition options', () => {
     const readError = async (overrides: MessageOverrides) =>
       (await readInput('-:v', { encoders, overrides })).error;
     assert.equal(await readError({ keySeparator: ':', nullMarker: '-' }), '');
-    assert.match(await readError({ partition: 0 }), /requires lines with a key/);
+    assert.match(await readError({ partition: 0 }), /but there is no key/);
   });
 
   it('encode the new key, also in an export', async () => {

@@ -1,6 +1,8 @@
 /** Tests the warnings about messages that differ from a topic's recent messages or from its subject. */
+
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
+import { appendFlags } from '../../../../../src/cli/common/commandLineOptions.ts';
 import type { ClusterService } from '../../../../../src/client/clusterService.ts';
 import { createStages } from '../../../../../src/client/produce/stages/createStages.ts';
 import type { StoredRecord } from '../../../../../src/formats/messages/message.ts';
@@ -29,11 +31,10 @@ async function listWarnings(
     topic,
     l10n: englishLocalizer,
     root: import.meta.dirname,
-    hintSyntax: 'options',
     keepsPartition: false,
     produceOptions: {},
     loadLimits: async () => undefined,
-    onWarning: ({ line, text }) => warnings.push(`${line} ${text}`),
+    onWarning: ({ line, text, remedies }) => warnings.push(`${line} ${appendFlags(text, remedies)}`),
   });
   for (const [index, value] of values.entries())
     for (const stage of stages) await stage([{ line: index + 1, value }]);
@@ -45,7 +46,7 @@ describe('publishing to a topic with too few messages to compare with', () => {
 
   it('warns once about a value without a schema ID if the topic has a subject', async () => {
     assert.deepEqual(await listWarnings('orders', [Buffer.from('000000000702', 'hex'), null, plain, plain]), [
-      "3 The value has no schema ID, but the registry has the subject orders-value. Add --value-schema 'orders-value'.",
+      '3 The value has no schema ID, but the registry has the subject orders-value. Add --value-schema orders-value.',
     ]);
   });
 
@@ -79,9 +80,9 @@ describe('publishing to a topic with recent messages', () => {
       [{ headers: { via: 'web' } }, /^1 The header .* Add "headers":\{"via":"web"\}\.$/],
       [{ headers: { via: '\0\x01\x02' } }, /^1 The header .* have it\.$/],
       [{ key: 'a' }, /^1 .* Send lines such as \{"key":…,"value":…\}\.$/],
-      [{ key: long }, /^1 .*\}, with --key-format long\.$/],
-      [{ key: 'a', value: long }, /\n1 .* Add --value-format long\.$/],
-      [{ value: long }, /^1 .* Add --value-format long\.$/],
+      [{ key: long }, /^1 .*\}\. .* add --key-format long\.$/],
+      [{ key: 'a', value: long }, /\n1 .* add --value-format long\.$/],
+      [{ value: long }, /^1 .* add --value-format long\.$/],
     ];
     for (const [parts, expected] of cases)
       assert.match((await listWarnings('orders', [json, json], withRecent(parts))).join('\n'), expected);

@@ -3,7 +3,7 @@ import { brokerError } from '../../../../../src/client/errors.ts';
 import {
   checkLimits,
   fetchTopicLimits,
-  suggestCompression,
+  listRemedies,
   type TopicLimits,
 } from '../../../../../src/client/produce/stages/topicLimits.ts';
 import { errorCodes } from '../../../../../src/formats/protocol/errors.ts';
@@ -97,7 +97,7 @@ describe('the limits of a topic', () => {
     const limits = { ...noLimits, maxMessageBytes: 1_000 };
     assert.throws(
       () => checkLimits(message, limits, false),
-      (error) => suggestCompression(error).includes('--compression'),
+      (error) => listRemedies(error)[0]?.option === 'compression',
     );
     for (const compression of ['auto', 'lz4'] as const) {
       checkLimits(message, limits, false, compression);
@@ -110,9 +110,9 @@ describe('the limits of a topic', () => {
 
   it('suggest compression only if a broker rejects the size of an uncompressed batch', () => {
     const tooLarge = brokerError(errorCodes.MESSAGE_TOO_LARGE);
-    assert.match(suggestCompression(tooLarge), /--compression/);
-    assert.equal(suggestCompression(tooLarge, 'gzip'), '');
-    assert.equal(suggestCompression(brokerError(errorCodes.INVALID_RECORD)), '');
+    assert.equal(listRemedies(tooLarge)[0]?.option, 'compression');
+    assert.deepEqual(listRemedies(tooLarge, 'gzip'), []);
+    assert.deepEqual(listRemedies(brokerError(errorCodes.INVALID_RECORD)), []);
   });
 
   it('require a key for compaction', () => {

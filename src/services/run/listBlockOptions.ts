@@ -1,0 +1,50 @@
+/** The wording of remedies in the results of a `.kafka` file. */
+import type { Localizer } from '../../base/localizer.ts';
+import type { OptionTable, OptionWording } from '../../formats/messages/remedy.ts';
+import type { RecordSide } from '../../formats/schema/wire.ts';
+
+/** The options of a front end that apply to a whole run. */
+export type RunOptions = Partial<Pick<OptionTable, 'partitioner' | 'compression' | 'schema-registry'>>;
+
+export function listBlockOptions(l10n: Localizer, runOptions: RunOptions = {}): OptionTable {
+  const toFormatLine = (side: RecordSide): OptionWording => ({
+    name: `${side}-format`,
+    describeUse: (format) =>
+      format === undefined
+        ? l10n.t('add "{0}-format:" with the format of the data', side)
+        : l10n.t('add "{0}-format: {1}"', side, format),
+  });
+  const toSchemaLine = (side: RecordSide): OptionWording => ({
+    name: `${side}-format`,
+    describeUse: () => l10n.t('set "{0}-format:" to avro, protobuf or json-schema', side),
+  });
+  return {
+    format: undefined,
+    encoding: undefined,
+    separator: undefined,
+    'key-separator': undefined,
+    'parse-headers': undefined,
+    'null-marker': undefined,
+    'key-format': toFormatLine('key'),
+    'key-schema': toSchemaLine('key'),
+    'key-message': undefined,
+    'value-format': toFormatLine('value'),
+    'value-schema': toSchemaLine('value'),
+    'value-message': undefined,
+    'header-format': undefined,
+    'schema-registry': runOptions['schema-registry'],
+    'no-schema-id': undefined,
+    'map-schema-ids': undefined,
+    'no-map-schema-ids': undefined,
+    partitioner: runOptions.partitioner,
+    'keep-partition': undefined,
+    compression: runOptions.compression,
+    where: undefined,
+    key: undefined,
+    headers: undefined,
+    'allow-mismatch': {
+      name: '@allow-mismatch',
+      describeUse: () => l10n.t('add "-- @allow-mismatch" to the block'),
+    },
+  };
+}
