@@ -1,7 +1,7 @@
 /** Waits until a group has no members, because Kafka rejects most changes to a group before that. */
 import { rejoinTimeoutMs } from '../../base/closureIndex.ts';
 import { pollUntil } from '../../base/retry.ts';
-import type { StoppedMembers } from '../../cluster/server/control.ts';
+import type { StoppedMembers } from '../../cluster/diagnosis/connections/judgeConsumer.ts';
 import type { AdminService } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { toKafkaError } from '../errors.ts';
@@ -67,8 +67,8 @@ export async function changeEmptyGroup<Outcome>(
       memberIds: [],
       rejoinWaitMs: coordinator.update(group),
     };
-    const { memberIds, lostIds = [], rejoinWaitMs = 0 } = evidence;
-    const absentIds = new Set([...memberIds, ...lostIds]);
+    const { memberIds, absent = [], rejoinWaitMs = 0 } = evidence;
+    const absentIds = new Set([...memberIds, ...absent.map(({ memberId }) => memberId)]);
     const runningCount = members.filter(({ memberId }) => !absentIds.has(memberId)).length;
     const canRemove = group.type === 'consumer' || members.every((member) => isRemovable(group, member));
     // No member is removed while another one must stay, because that would only cause a rebalance.

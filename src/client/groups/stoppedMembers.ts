@@ -2,7 +2,7 @@
  * Reads which consumers of a group have stopped. An empty group can still have a running consumer: after its
  * coordinator fails, KafkaJS rejoins later than its session expires.
  */
-import type { StoppedMembers } from '../../cluster/server/control.ts';
+import type { StoppedMembers } from '../../cluster/diagnosis/connections/judgeConsumer.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { localError } from '../errors.ts';
 import { queryEddy } from '../queryEddy.ts';

@@ -13,7 +13,6 @@ import {
 import type { Broker } from './broker.ts';
 import type { Cluster } from './cluster.ts';
 import type { GroupSnapshot } from './group/groupSnapshot.ts';
-import type { GroupMembers } from './group/shard.ts';
 import { isInternalTopic } from './internalTopics.ts';
 import type { Log } from './log/log.ts';
 import type { Partition } from './replica/partition.ts';
@@ -44,10 +43,11 @@ export class ClusterInspector {
     return [...groups.values()];
   }
 
-  /** Returns undefined if the group does not exist, or its coordinator is down or still loading. */
-  findGroupMembers(groupId: string): GroupMembers | undefined {
-    const shards = this.#listBrokers().flatMap((broker) => [...broker.groups.shards()]);
-    return shards.flatMap((shard) => shard.findMembers(groupId) ?? []).at(-1);
+  /** Returns false while the group's coordinator is down or still loading. */
+  hasMember(groupId: string, memberId: string): boolean {
+    // An isolated broker can still have a shard that has moved to another broker.
+    const shards = this.#listBrokers().flatMap(({ groups }) => groups.find(groupId).shard ?? []);
+    return shards.at(-1)?.hasMember(groupId, memberId) === true;
   }
 
   /** Omits Kafka's internal topics. */

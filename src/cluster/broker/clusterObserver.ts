@@ -9,6 +9,7 @@ import type { RequestHeader } from '../../formats/protocol/frames.ts';
 import type { Api } from '../../formats/protocol/schema.ts';
 import type { CloseCause } from './closeListeners.ts';
 import type { GroupEvent, OffsetChange } from './group/groupEvents.ts';
+import type { GroupSnapshot } from './group/groupSnapshot.ts';
 import type { ClientHeldEvent } from './hold/clientHold.ts';
 
 /** A completed client request. */
@@ -84,6 +85,8 @@ export interface ClusterObserver {
   /** Called when retention has removed messages from a partition's leader. */
   messagesExpired?(topic: string, cause: RemovalCause | undefined): void;
   groupEvent?(event: GroupEvent): void;
+  /** Called for each group with members, when a coordinator has loaded it from the log. */
+  groupLoaded?(group: GroupSnapshot): void;
   clientHeld?(event: ClientHeldEvent): void;
   offsetChanged?(change: OffsetChange): void;
   /** Called when a starting node has renamed the directories of partitions that are not assigned to it. */

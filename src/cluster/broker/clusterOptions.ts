@@ -16,6 +16,14 @@ import type { SaslMechanism } from './sasl/mechanism.ts';
 import type { ScramHashes } from './sasl/scram.ts';
 import type { AuthorizerOptions } from './security/authorizer.ts';
 
+/** A consumer that is running, but is no longer a member of its group, for example after a long pause. */
+export interface FormerConsumer {
+  readonly groupId: string;
+  readonly clientId: string;
+  /** The topics that it last subscribed to or owned. */
+  readonly topics: readonly string[];
+}
+
 export interface ClusterOptions {
   /** The client endpoint of each node. Node IDs are assigned in this order, starting at 1. */
   readonly endpoints: readonly Endpoint[];
@@ -43,6 +51,8 @@ export interface ClusterOptions {
    */
   openDisk?(nodeId: number): Disk | undefined;
   readonly observer?: ClusterObserver;
+  /** Called during Produce requests near the limit, so it must be fast and must not change the cluster. */
+  listFormerConsumers?(): readonly FormerConsumer[];
   /** Executes authorized EddyControl requests. If omitted, they are rejected. */
   readonly controlHandler?: ControlHandler;
   /** The enabled SASL mechanisms. If there are none, clients do not authenticate. */

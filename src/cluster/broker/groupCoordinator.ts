@@ -44,6 +44,7 @@ export class GroupCoordinator extends CoordinatorRuntime<GroupCoordinatorShard> 
             host.autoTopics.createWithSettings(topics, clientId, retryAfterMs),
           usesFastRejoin: host.configs.boolean('eddy.fast.rejoin'),
           onEvent: (event) => host.observer.groupEvent?.(event),
+          onGroupLoaded: (group) => host.observer.groupLoaded?.(group),
           onOffsetChanged: (change) => host.observer.offsetChanged?.(change),
         }),
     });

@@ -16,6 +16,7 @@ import type { MemoryUsage } from '../broker/memoryLimit.ts';
 import type { PartitionReplicas } from '../broker/replica/partitionReplicas.ts';
 import type { ClientList, PublisherList } from '../diagnosis/clientList.ts';
 import type { PartitionMessageCount } from '../diagnosis/clusterState.ts';
+import type { StoppedMembers } from '../diagnosis/connections/judgeConsumer.ts';
 import type {
   MessageHistory,
   PartitionExceptions,
@@ -263,6 +264,8 @@ export type ClusterRequest =
   | ({ readonly type: 'holdConsumer' } & ConsumerHold)
   | { readonly type: 'checkGroup'; readonly condition: GroupCondition }
   | { readonly type: 'listStoppedMembers'; readonly groupId: string }
+  /** Declares an absent consumer stopped. It has no effect on a member that sends heartbeats. */
+  | { readonly type: 'declareStopped'; readonly groupId: string; readonly memberId: string }
   /** Without `groupId`, it reads all groups. Share groups are omitted. With `since`, it returns `changes`. */
   | { readonly type: 'readProgress'; readonly groupId?: string | undefined; readonly since?: ClusterRevision }
   /** Reads the lag of the last `spanMs`, up to 15 minutes. A share group has no recorded lag. */
@@ -281,15 +284,6 @@ export type ClusterRequest =
   | { readonly type: 'listPublishers' }
   | { readonly type: 'findPublishers'; readonly positions: readonly MessagePosition[] }
   | { readonly type: 'status' };
-
-export interface StoppedMembers {
-  /** The members whose consumers have stopped. */
-  readonly memberIds: readonly string[];
-  /** The members whose consumers have lost contact, and may still be running. */
-  readonly lostIds?: readonly string[];
-  /** The time in which a lost consumer may still rejoin, even if the group is empty. */
-  readonly rejoinWaitMs?: number;
-}
 
 export type ClusterResponse =
   | { readonly type: 'done'; readonly keptTopics?: readonly string[] }

@@ -22,8 +22,8 @@ import type {
   ServerOptions,
 } from './control.ts';
 import { createMissingTopics } from './createMissingTopics.ts';
-import { ClusterEventLog, findActiveController } from './events/clusterEventLog.ts';
-import { createObserver } from './events/createObserver.ts';
+import { type ClusterEventLog, findActiveController } from './events/clusterEventLog.ts';
+import { createEventLog, createObserver } from './events/createObserver.ts';
 import { MemoryMonitor } from './events/memoryMonitor.ts';
 import { reportMemory } from './events/reportMemory.ts';
 import { HoldSelector } from './holdSelector.ts';
@@ -85,16 +85,7 @@ export class KafkaServer {
     persistence: Persistence | undefined,
   ) {
     this.#host = serverHost;
-    this.#eventLog = new ClusterEventLog(
-      {
-        event: (event) => {
-          if (event.type === 'topic' && event.change === 'deleted') this.monitor.onTopicDeleted(event.topic);
-          serverHost.event?.(event);
-        },
-        line: (line) => serverHost.log(line),
-      },
-      () => this.#clock.now(),
-    );
+    this.#eventLog = createEventLog(this, serverHost, () => this.#clock.now());
     this.#observer = createObserver(this, this.#eventLog, serverHost);
     this.#persistence = persistence;
     this.#listeners = new Map(listeners.map((listener) => [listener.nodeId, listener]));
@@ -106,6 +97,7 @@ export class KafkaServer {
       now: this.#clock.now(),
       network: this.#network,
       observer: this.#observer,
+      listFormerConsumers: () => this.monitor.groups.consumers.listFormerConsumers(),
       controlHandler: async (request, nodeId, respond) => {
         const response = await serveControlRequest(this, serverHost, request, nodeId);
         this.#run(() => respond(response));
@@ -133,6 +125,7 @@ export class KafkaServer {
       cluster: this.#cluster,
       persistence,
       listeners,
+      hasConsumer: (connection) => this.monitor.groups.consumers.hasConsumer(connection),
       maxIdleMs: configs.number('connections.max.idle.ms'),
       run: (action) => this.#run(action),
       log: (message) => serverHost.log(message),

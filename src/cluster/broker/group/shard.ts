@@ -15,7 +15,7 @@ import { gather } from '../gather.ts';
 import type { ClientHold } from '../hold/clientHold.ts';
 import type { ShareStateLifecycle } from '../share/shareStateClient.ts';
 import type { Timer, Timers } from '../timers.ts';
-import { type AnyGroup, allGroups, findGroup } from './anyGroup.ts';
+import { findGroup } from './anyGroup.ts';
 import { leaveConsumerGroup } from './consumer/classicMembers.ts';
 import { describeConsumerGroup } from './consumer/describe.ts';
 import {
@@ -30,7 +30,6 @@ import {
   type ListGroupsFilter,
   listGroups,
 } from './describeGroups.ts';
-import { getMemberClientIds } from './disconnectedMember.ts';
 import { deletedGroup, heartbeatResponse } from './errorResponses.ts';
 import { FastRejoin } from './fastRejoin.ts';
 import type { GroupConfigs } from './groupConfigs.ts';
@@ -95,17 +94,9 @@ interface GroupCoordinatorShardOptions {
   readonly usesFastRejoin?: boolean;
   /** Receives group events. It is not called during replay. */
   readonly onEvent?: (event: GroupEvent) => void;
+  readonly onGroupLoaded?: (group: GroupSnapshot) => void;
   /** It is not called during replay. */
   readonly onOffsetChanged?: (change: OffsetChange) => void;
-}
-
-/** The client IDs of a group's members, by member ID. */
-export interface GroupMembers {
-  readonly kind: AnyGroup['kind'];
-  readonly current: ReadonlyMap<string, string>;
-  /** The members at the time when this coordinator loaded the log. */
-  readonly loaded: ReadonlyMap<string, string> | undefined;
-  readonly loadedAt: number;
 }
 
 export class GroupCoordinatorShard {
@@ -115,8 +106,7 @@ export class GroupCoordinatorShard {
   readonly #timers: Timers;
   readonly #hold: ClientHold | undefined;
   readonly #onOffsetChanged: ShardState['onOffsetChanged'];
-  readonly #loadedMembers = new Map<string, ReadonlyMap<string, string>>();
-  #loadedAt = 0;
+  readonly #onGroupLoaded: GroupCoordinatorShardOptions['onGroupLoaded'];
   #expirationTimer: Timer | undefined;
 
   constructor(options: GroupCoordinatorShardOptions) {
@@ -124,6 +114,7 @@ export class GroupCoordinatorShard {
     this.#timers = timers;
     this.#hold = options.hold;
     this.#onOffsetChanged = options.onOffsetChanged;
+    this.#onGroupLoaded = options.onGroupLoaded;
     const state: ShardState = {
       configs,
       topics,
@@ -168,9 +159,7 @@ export class GroupCoordinatorShard {
   /** Starts the session timeouts and offset expiration after the log is replayed. */
   onLoaded(): void {
     this.#state.onOffsetChanged = this.#onOffsetChanged;
-    this.#loadedAt = this.#timers.now;
-    for (const group of allGroups(this.#state))
-      if (group.members.size > 0) this.#loadedMembers.set(group.groupId, getMemberClientIds(group));
+    for (const group of this.snapshotGroups()) if (group.members.length > 0) this.#onGroupLoaded?.(group);
     startLoadedGroups(this.#state);
     this.#scheduleExpiration();
   }
@@ -319,11 +308,8 @@ export class GroupCoordinatorShard {
     return snapshotGroups(this.#state);
   }
 
-  findMembers(groupId: string): GroupMembers | undefined {
-    const group = findGroup(this.#state, groupId);
-    if (group === undefined) return undefined;
-    const loaded = this.#loadedMembers.get(groupId);
-    return { kind: group.kind, current: getMemberClientIds(group), loaded, loadedAt: this.#loadedAt };
+  hasMember(groupId: string, memberId: string): boolean {
+    return findGroup(this.#state, groupId)?.members.has(memberId) === true;
   }
 
   /**

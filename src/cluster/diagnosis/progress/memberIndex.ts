@@ -54,7 +54,7 @@ interface Consumer extends Pick<MemberActive, 'groupId' | 'memberId' | 'client' 
 
 const maxConsumers = 5_000;
 /** KafkaJS sends a heartbeat only between fetches and messages, so shorter gaps are normal. */
-const minSilenceMs = 10_000;
+export const minHeartbeatGapMs = 10_000;
 /** A consumer that resubscribes returns immediately. An evicted one first finishes its messages. */
 const minAbsenceMs = 500;
 /** These clients send heartbeats during processing, so a session timeout means that the process stopped. */
@@ -123,7 +123,7 @@ export class MemberIndex {
   /** Returns the time of the member's last request if it has missed several heartbeats since. */
   findSilenceStart(memberId: string, now: number): number | undefined {
     const activeAt = this.#byMemberId.get(memberId)?.activeAt ?? now;
-    return now - activeAt > minSilenceMs ? activeAt : undefined;
+    return now - activeAt > minHeartbeatGapMs ? activeAt : undefined;
   }
 
   /** Returns true if the member's connection already served the group at the given time. */
@@ -183,13 +183,6 @@ export class MemberIndex {
   findStopTime(memberId: string, now: number): number | undefined {
     if (this.awaitsReconnect(memberId)) return undefined;
     return this.hadStopped(memberId, now) ? this.#byMemberId.get(memberId)?.activeAt : undefined;
-  }
-
-  /** Returns the group's current and former members, each with its latest departure. */
-  *listMembers(groupId: string): Generator<Readonly<Consumer & { departure: Departure | undefined }>> {
-    for (const [memberId, consumer] of this.#byMemberId)
-      if (consumer.groupId === groupId && memberId === consumer.memberId)
-        yield { ...consumer, departure: this.#departures.get(memberId) };
   }
 
   /** Returns the evictions of connected consumers, unless the next one is overdue. */
@@ -258,7 +251,7 @@ export class MemberIndex {
     const from = consumer.activeAt;
     if (isHeld) return from;
     // A pause does not explain a silence that was already reported before it.
-    return this.pauses.getRunningMs({ from, until: now }) > minSilenceMs ? undefined : from;
+    return this.pauses.getRunningMs({ from, until: now }) > minHeartbeatGapMs ? undefined : from;
   }
 
   /** Returns the part of a period that the member may have spent in a debugger. The period ends now. */

@@ -8,11 +8,28 @@ import type { ClusterMonitor } from '../monitor/clusterMonitor.ts';
 import type { OwnMessages } from '../ownMessages.ts';
 import type { ServerHost } from '../serverHost.ts';
 import { isUserDeletion } from '../storage/isUserDeletion.ts';
-import { type ClusterEventLog, formatStraysMessage } from './clusterEventLog.ts';
+import { ClusterEventLog, formatStraysMessage } from './clusterEventLog.ts';
 
 /** Retention applies to each partition, and to a busy topic at every check. */
 const expiryLogIntervalMs = 3_600_000;
 const maxExpiredTopics = 10_000;
+
+export function createEventLog(
+  server: { readonly monitor: ClusterMonitor },
+  host: Pick<ServerHost, 'event' | 'log'>,
+  now: () => number,
+): ClusterEventLog {
+  return new ClusterEventLog(
+    {
+      event: (event) => {
+        if (event.type === 'topic' && event.change === 'deleted') server.monitor.onTopicDeleted(event.topic);
+        host.event?.(event);
+      },
+      line: (line) => host.log(line),
+    },
+    now,
+  );
+}
 
 /** @param server Its members are read at each event, because they are created after the cluster. */
 export function createObserver(
@@ -24,16 +41,20 @@ export function createObserver(
   return {
     requestReceived: (request) => {
       const onResponse = server.monitor.onRequest(request);
-      if (!isUserDeletion(request)) return onResponse;
-      host.onUserDeletion?.();
+      const onMemberResponse = server.monitor.groups.consumers.onRequest(request);
+      const isDeletion = isUserDeletion(request);
+      if (isDeletion) host.onUserDeletion?.();
       return (response) => {
+        onMemberResponse?.(response);
         onResponse?.(response);
-        host.onUserDeletion?.();
+        if (isDeletion) host.onUserDeletion?.();
       };
     },
     requestUnsupported: (connection, header, api) => server.monitor.onUnsupported(connection, header, api),
-    connectionClosed: (connection, cause) =>
-      server.monitor.onConnectionClosed(connection, cause === 'broker'),
+    connectionClosed: (connection, cause) => {
+      server.monitor.groups.consumers.onConnectionClosed(connection, cause === 'broker');
+      server.monitor.onConnectionClosed(connection, cause === 'broker');
+    },
     batchAppended: (batch) => {
       server.ownMessages.onBatchAppended(batch);
       server.monitor.onBatchAppended(batch);
@@ -56,6 +77,7 @@ export function createObserver(
       eventLog.recordGroupEvent(event);
       host.onGroupChange?.(event);
     },
+    groupLoaded: (group) => server.monitor.groups.consumers.onGroupLoaded(group),
     clientHeld: (event) => eventLog.recordClientHeld(event),
     topicAutoCreated: (name, clientId) => {
       eventLog.recordAutoCreate(name, clientId);

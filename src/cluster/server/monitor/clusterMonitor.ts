@@ -88,6 +88,8 @@ export class ClusterMonitor {
     emit: (activity) => {
       this.#emit(activity);
       this.#host.holds?.observe(activity, (client) => this.#connections.get(client));
+      if (activity.type === 'processFound')
+        this.groups.consumers.onProcessFound(this.#connections.get(activity.client), activity.process);
     },
     log: (message) => this.#host.log(message),
   });

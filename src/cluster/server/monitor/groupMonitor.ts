@@ -2,6 +2,7 @@
  * Runs the progress model on the embedded cluster, and serves the requests about groups and message counts.
  */
 
+import { isOwnProcess } from '../../../base/processState.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import type { GroupSnapshot } from '../../broker/group/groupSnapshot.ts';
@@ -18,12 +19,11 @@ import type { ClientActivity } from '../../diagnosis/events.ts';
 import { DeliveryHistory } from '../../diagnosis/history/deliveryHistory.ts';
 import { findIdleReason, type GroupProgress, type Progress } from '../../diagnosis/progress/groupProgress.ts';
 import { judgeStalls } from '../../diagnosis/progress/judgeStalls.ts';
-import { listMemberContacts } from '../../diagnosis/progress/listMemberContacts.ts';
 import { type ConsumerState, ProgressModel } from '../../diagnosis/progress/progressModel.ts';
-import type { GroupCondition, StoppedMembers } from '../control.ts';
+import type { GroupCondition } from '../control.ts';
+import { ConsumerTracker } from './consumerTracker.ts';
 import type { FetchIndex } from './fetchIndex.ts';
 import { findGroupObstacle } from './groupReadiness.ts';
-import { judgeStoppedMembers } from './judgeStoppedMembers.ts';
 import { LagMonitor } from './lagMonitor.ts';
 import { MessageCounter } from './messageCounter.ts';
 import { readProgressSource } from './readClusterState.ts';
@@ -60,6 +60,14 @@ const changingActivities: ReadonlySet<ClientActivity['type']> = new Set([
 export class GroupMonitor {
   readonly clock = new WallClock(() => this.#host.now());
   readonly lag: LagMonitor;
+  readonly consumers = new ConsumerTracker({
+    now: () => Date.now(),
+    hasMember: (groupId, memberId) => this.#host.inspector.hasMember(groupId, memberId),
+    findTopicName: (topicId) => this.#host.inspector.findTopicName(topicId),
+    isReconnecting: (memberId) =>
+      this.#model.members.findCloseReason(memberId, this.#host.now()) === 'reconnect',
+    isProcessRunning: isOwnProcess,
+  });
   readonly #host: GroupMonitorHost;
   readonly deliveries = new DeliveryHistory((partition, offset) => this.#findMessage(partition, offset));
   readonly #model = new ProgressModel(this.deliveries, (partition, clientId) =>
@@ -81,6 +89,7 @@ export class GroupMonitor {
 
   observe(activity: ClientActivity): void {
     if (this.#reusable !== undefined && changingActivities.has(activity.type)) this.#reusable = undefined;
+    if (activity.type === 'processExited') this.consumers.onProcessExited(activity.process);
     this.#model.observe(activity);
   }
 
@@ -151,15 +160,6 @@ export class GroupMonitor {
     return findGroupObstacle(
       { inspector, fetches, connections, members, groups: this.#listGroups(), readProgress },
       condition,
-    );
-  }
-
-  listStoppedMembers(groupId: string): StoppedMembers {
-    const now = this.#host.now();
-    return judgeStoppedMembers(
-      this.#host.inspector.findGroupMembers(groupId),
-      listMemberContacts(this.#model, groupId, now),
-      (at) => this.clock.convert(now) - this.clock.convert(at),
     );
   }
 

@@ -19,6 +19,8 @@ interface ClientSocketsHost {
   readonly listeners: readonly NodeListener[];
   /** Kafka's `connections.max.idle.ms`. */
   readonly maxIdleMs: number;
+  /** Returns true for the connection of a running consumer. It stays open, to show when that has stopped. */
+  hasConsumer(connection: ClientConnection): boolean;
   /** Runs an action that changes the cluster. */
   run(action: () => void): void;
   log(message: string): void;
@@ -73,7 +75,7 @@ export class ClientSockets {
   }
 
   #accept(listener: NodeListener, accepted: Socket, client: ConnectedClient): void {
-    const { cluster, persistence, maxIdleMs, run, log } = this.#host;
+    const { cluster, persistence, maxIdleMs, hasConsumer, run, log } = this.#host;
     const { nodeId } = listener;
     const socket = readSocket(accepted, (chunk) => {
       // The responses to the requests of one chunk need only one system call.
@@ -86,7 +88,8 @@ export class ClientSockets {
     socket.setTimeout(maxIdleMs);
     socket.on('timeout', () =>
       run(() => {
-        if (cluster.hold.retainsIdleConnection(connection, maxIdleMs)) socket.setTimeout(maxIdleMs);
+        if (hasConsumer(connection) || cluster.hold.retainsIdleConnection(connection, maxIdleMs))
+          socket.setTimeout(maxIdleMs);
         else socket.destroy();
       }),
     );

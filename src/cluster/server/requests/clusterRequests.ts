@@ -17,7 +17,10 @@ export async function handleClusterRequest(
     case 'checkGroup':
       return { type: 'groupChecked', obstacle: groups.findObstacle(request.condition) };
     case 'listStoppedMembers':
-      return { type: 'stoppedMembers', ...groups.listStoppedMembers(request.groupId) };
+      return { type: 'stoppedMembers', ...groups.consumers.judgeGroup(request.groupId) };
+    case 'declareStopped':
+      groups.consumers.declareStopped(request.groupId, request.memberId);
+      return { type: 'done' };
     case 'readProgress':
       if (request.since !== undefined) return { type: 'changes', changes: changes.read(request.since) };
       return {
@@ -25,11 +28,8 @@ export async function handleClusterRequest(
         groups: await groups.withExactCounts(() => groups.readProgress(request.groupId)),
       };
     case 'readLag': {
-      const { recorder } = groups.lag;
-      return {
-        type: 'lag',
-        periods: recorder.read(request.groupId, request.topic, request.spanMs, Date.now()),
-      };
+      const periods = groups.lag.recorder.read(request.groupId, request.topic, request.spanMs, Date.now());
+      return { type: 'lag', periods };
     }
     case 'readReplicas':
       return {

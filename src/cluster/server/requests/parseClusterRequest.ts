@@ -42,6 +42,10 @@ const fieldsByType: Readonly<Record<ClusterRequest['type'], Readonly<Record<stri
     since: (value) => value === undefined || revision(value),
   },
   listStoppedMembers: { groupId: (value) => typeof value === 'string' },
+  declareStopped: {
+    groupId: (value) => typeof value === 'string',
+    memberId: (value) => typeof value === 'string',
+  },
   readLag: {
     groupId: (value) => typeof value === 'string',
     topic: (value) => typeof value === 'string',

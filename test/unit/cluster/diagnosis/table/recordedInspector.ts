@@ -32,8 +32,8 @@ export class RecordedInspector implements Pick<ClusterInspector, keyof ClusterIn
     return this.#state.groups;
   }
 
-  findGroupMembers(): undefined {
-    return undefined;
+  hasMember(): boolean {
+    return false;
   }
 
   listTopics(): RecordedState['topics'] {
