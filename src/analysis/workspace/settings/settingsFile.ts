@@ -3,6 +3,7 @@
  * one into a fact.
  */
 
+import { credentialWord } from '../../../base/credentialNames.ts';
 import { LineIndex } from '../../../base/lineIndex.ts';
 import { addTo } from '../../../base/multimap.ts';
 import { parseProperties } from '../../../base/properties.ts';
@@ -18,8 +19,7 @@ import type { Setting, SettingsDocument } from './serviceSettings.ts';
 const maxNodes = 50_000;
 const maxTextLength = 512 * 1024;
 const maxKeyLength = 1_000;
-const secretKey =
-  /(?:passw(?:or)?d|passphrase|secret|token|credentials?|jaas.config|user.info|(?:api|access|private|secret|store).?key|(?:\b|_)(?:pass|pwd))$/i;
+const secretKey = new RegExp(`${credentialWord}$`, 'i');
 /** The key of a name can end like that of a secret, as in `topics.refresh-token` or `forgot-password`. */
 const nameKey = /topic|group|destination|(?:reset|forg[eo]t|change|update).?password$/i;
 const loginKey = /sasl|ssl[._]|jaas|user.info/i;

@@ -1,4 +1,5 @@
 /** Reduces the stack trace of a failed connector to one line that can be logged and displayed. */
+import { credentialWord } from '../../../base/credentialNames.ts';
 import { escapeUnprintable, truncateToWidth } from '../../../base/textWidth.ts';
 
 const maxCauseWidth = 300;
@@ -8,11 +9,16 @@ const packagePrefix = /^(?:[a-z_]\w*\.)+(?=[A-Z])/;
 const frameStart = /\n\s+(?:at |\.\.\. \d|Suppressed: )/;
 const urlUserInfo = /(:\/\/[^\s:/]*:|jdbc:oracle:\w+:[^\s/@]+\/)\S*@/g;
 const authorization = /\b(Bearer |Basic )(?![a-z]+\b)[\w.~+/=-]{8,}/g;
-const secretName = String.raw`(?:password|passwd|passphrase|pwd|secret|token|credentials?|signature|\bsig|user\.info|(?:api|access|account|private|secret)[._-]?key)`;
 const secretValue = String.raw`(?:"(?:\\.|[^"\\])*"?|'[^']*'?|\{[^}]*\}?|\S+)`;
-const secretAssignment = new RegExp(`(${secretName}["']? ?[=:] ?)${secretValue}`, 'gi');
+const secretAssignment = new RegExp(
+  `(${credentialWord}["']? ?[=:] ?(?:Bearer |Basic )?)${secretValue}`,
+  'gi',
+);
 /** Kafka's `ConfigException` has the value before the name. */
-const invalidSecret = new RegExp(String.raw`(Invalid value ).*(?= for configuration \S*${secretName})`, 'i');
+const invalidSecret = new RegExp(
+  String.raw`(Invalid value ).*(?= for configuration \S*${credentialWord})`,
+  'i',
+);
 
 /** Returns the innermost exception with a message. If none has a message, returns the innermost one. */
 export function readRootCause(trace: string): string | undefined {

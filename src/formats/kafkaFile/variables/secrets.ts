@@ -1,8 +1,8 @@
 /** Determines which secrets a text uses. */
+import { isCredentialName } from '../../../base/credentialNames.ts';
 import { referencesIn } from './reference.ts';
 import type { RunVariables, VariableScope } from './scope.ts';
 
-const credentialNames = /PASSW|SECRET|CREDENTIAL|(?:TOKEN|_KEY|_PASS)$/i;
 /** Shorter values occur in ordinary messages by chance. */
 export const minSecretLength = 6;
 
@@ -14,7 +14,7 @@ export function findEnvironmentCredentials(
   const credentials = new Map<string, string>();
   for (const { name, path } of referencesIn(text)) {
     const variable = path.join();
-    if (name !== 'env' || !credentialNames.test(variable)) continue;
+    if (name !== 'env' || !isCredentialName(variable)) continue;
     const value = processEnvironment?.[variable] ?? '';
     if (value.length >= minSecretLength) credentials.set(`{{env.${variable}}}`, value);
   }

@@ -1,4 +1,5 @@
 /** Variables as Compose resolves them: `.env` files, and `${NAME:-default}` in values. */
+import { isCredentialName } from '../../../base/credentialNames.ts';
 import { ComposeError } from './projectFolder.ts';
 
 /**
@@ -11,11 +12,10 @@ export type Variables = ReadonlyMap<string, string>;
 
 const maxValueLength = 256 * 1024;
 const maxNesting = 16;
-const secretName = /PASSW|SECRET|TOKEN|CREDENTIAL|JAAS|(?:^|_)(?:KEY|PASS|PWD)$/i;
 
 /** Hides secrets, because the imported files are meant to be checked in. */
 export function hideSecret(name: string, value: string): string {
-  return secretName.test(name) && !/TOPIC/i.test(name) ? unknownText : value;
+  return isCredentialName(name) && !/TOPIC/i.test(name) ? unknownText : value;
 }
 
 export function parseEnvFile(text: string, outer: Variables = new Map()): Map<string, string> {

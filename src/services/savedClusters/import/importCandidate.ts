@@ -1,4 +1,5 @@
 /** Imports one cluster of a configuration file with its registry, and prompts for undefined placeholders. */
+import { isCredentialName } from '../../../base/credentialNames.ts';
 import { type ImportedCluster, type ImportNote, importCluster, isConnectionKey } from './clientProperties.ts';
 import type { ImportCandidate } from './configFile.ts';
 import { readProviderValues } from './configProviders.ts';
@@ -20,9 +21,6 @@ export interface ImportOptions {
   /** Returns undefined if the user cancels. */
   prompt(placeholder: MissingPlaceholder, isSecret: boolean): Promise<string | undefined>;
 }
-
-/** A placeholder is a secret if its name or its setting matches this pattern. */
-const secretPattern = /password|secret|jaas|\.key$|\.pem$|token|user\.info/i;
 
 /** Returns undefined if the user cancels. */
 export async function importCandidate(
@@ -59,7 +57,7 @@ async function completeSettings(
     const resolved = resolvePlaceholders(settings, lookUp, syntax);
     const missing = resolved.missing.find(({ key }) => isConnectionKey(key) || isRegistryKey(key));
     if (missing === undefined) return resolved.settings;
-    const value = await prompt(missing, secretPattern.test(missing.key) || secretPattern.test(missing.name));
+    const value = await prompt(missing, isCredentialName(missing.key) || isCredentialName(missing.name));
     if (value === undefined) return undefined;
     typed.set(missing.name, value);
   }
