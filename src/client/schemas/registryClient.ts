@@ -23,6 +23,7 @@ import {
   readVersion,
 } from './registryResponses.ts';
 import {
+  apicurioPath,
   type NewSchema,
   type RegisteredSchema,
   type RegistryAdmin,
@@ -31,7 +32,6 @@ import {
 } from './registryService.ts';
 import { contextPrefix, inheritContext, isFromOtherContext } from './subjectContext.ts';
 
-const apicurioPath = /\/apis\/ccompat\/v\d+\/?$/;
 /**
  * The statuses with which a registry may reject the `subject` parameter of a lookup that works without it.
  */

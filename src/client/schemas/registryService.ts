@@ -5,6 +5,9 @@
 import type { SchemaKind, SchemaSource } from '../../formats/schema/schema.ts';
 import type { SchemaIdentifier } from '../../formats/schema/wire.ts';
 
+/** Matches the URL of Apicurio's Confluent-compatible API. */
+export const apicurioPath = /\/apis\/ccompat\/v\d+\/?$/;
+
 export interface RegistryService {
   /** The URL without credentials, which is safe to show. */
   readonly url: string;

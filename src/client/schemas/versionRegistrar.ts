@@ -1,8 +1,15 @@
 /** Looks up and registers schemas whose references point to each other, not to version numbers. */
 import { isDeepStrictEqual } from 'node:util';
+import { errorMessage } from '../../base/errors.ts';
 import type { SchemaSource } from '../../formats/schema/schema.ts';
 import { type LinkedSource, linkSource, registerReferences } from './registerSource.ts';
-import { type NewSchema, type RegistryAdmin, RegistryError, type SubjectVersion } from './registryService.ts';
+import {
+  apicurioPath,
+  type NewSchema,
+  type RegistryAdmin,
+  RegistryError,
+  type SubjectVersion,
+} from './registryService.ts';
 import { hasContent, omitSecrets, type VersionMetadata } from './versionMetadata.ts';
 
 export interface LinkedVersion {
@@ -113,11 +120,32 @@ export class VersionRegistrar {
     const registry = this.#registry;
     if (!skipCompatibilityCheck) return await registry.register(subject, schema);
     const level = await registry.level(subject);
+    // Apicurio can report an inherited level as NONE, and it does not delete a subject's level of NONE.
+    if (level === 'NONE' || (level === undefined && apicurioPath.test(registry.url)))
+      return await registry.register(subject, schema).catch(explainInheritedLevel);
     await registry.setLevel(subject, 'NONE');
     try {
       return await registry.register(subject, schema);
     } finally {
-      await registry.setLevel(subject, level);
+      await this.#restoreLevel(subject, level);
     }
   }
+
+  async #restoreLevel(subject: string, level: string | undefined): Promise<void> {
+    try {
+      await this.#registry.setLevel(subject, level);
+    } catch (cause) {
+      const message = `The level of ${subject} may still be NONE. Set it back to ${level ?? "the registry's default"}. ${errorMessage(cause)}`;
+      throw new RegistryError('rejected', message, { cause });
+    }
+  }
+}
+
+function explainInheritedLevel(cause: unknown): never {
+  if (!(cause instanceof RegistryError) || cause.failure !== 'incompatible') throw cause;
+  throw new RegistryError(
+    'incompatible',
+    `Eddy did not skip the compatibility check, because this registry cannot restore an inherited level afterwards. Set the subject's "compatibility" in the cluster file. ${cause.message}`,
+    { cause },
+  );
 }
