@@ -38,8 +38,10 @@ export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalC
   if (choice === undefined) return;
   if (choice === 'merge') {
     const file = await project.loadCheckedFile(join(root, clusterFilePath), vscode.l10n);
-    const additions = await withViewProgress(() => project.describeAsClusterFile(cluster, file));
-    description = mergeDescription(file.content, additions);
+    const isEmbedded = local.embedded !== undefined && !profile.isRemote;
+    const applied = isEmbedded ? (local.project.file?.content ?? {}) : undefined;
+    const additions = await withViewProgress(() => project.describeAsClusterFile(cluster, file, applied));
+    description = mergeDescription(file.content, additions, applied);
   }
   project.writeProjectFiles(root, toFiles(description), vscode.l10n);
   await showClusterFile(folder);
@@ -63,6 +65,12 @@ function formatNotes({ notes }: ClusterDescription): readonly string[] {
 
 function describeDifferences({ notes }: ClusterDescription): string {
   const subjects = [...new Set(notes.flatMap(({ subject }) => subject ?? []))];
+  const topics = [...new Set(notes.flatMap(({ topic }) => topic ?? []))];
+  if (topics.length > 0)
+    return vscode.l10n.t(
+      'The file keeps values that differ from the cluster, in {0}. The comments at its top explain how.',
+      formatLimitedList([...topics, ...subjects], vscode.l10n),
+    );
   if (subjects.length === 0)
     return vscode.l10n.t('The file differs from the cluster. The comments at its top explain how.');
   return vscode.l10n.t(

@@ -24,7 +24,11 @@ export interface ClusterDescription {
   /** The texts of the schema files that the caller must write, by path relative to the project's root. */
   readonly files: ReadonlyMap<string, string>;
   /** The differences between the file and the cluster. */
-  readonly notes: readonly { readonly text: LocalizableText; readonly subject: string | undefined }[];
+  readonly notes: readonly {
+    readonly text: LocalizableText;
+    readonly subject: string | undefined;
+    readonly topic?: string;
+  }[];
 }
 
 export type AddNote = (text: LocalizableText, subject?: string) => void;
@@ -32,10 +36,14 @@ export type AddNote = (text: LocalizableText, subject?: string) => void;
 /** Matches the topics of a registry and of Confluent's components, which are not marked as internal. */
 const infrastructureTopic = /^(?:__|_schemas$|_confluent)/;
 
-/** @param existing the file to merge into. The description keeps its schema files, and adds to them. */
+/**
+ * @param existing the file to merge into. The description keeps its schema files, and adds to them.
+ * @param applied see `mergeDescription`
+ */
 export async function describeAsClusterFile(
   { service, registry }: DescribedCluster,
   existing?: LoadedClusterFile,
+  applied?: ClusterFile,
 ): Promise<ClusterDescription> {
   const notes: ClusterDescription['notes'][number][] = [];
   const note: AddNote = (text, subject) => notes.push({ text, subject });
@@ -51,7 +59,8 @@ export async function describeAsClusterFile(
   const fileLevel = (schemaRegistry !== true && schemaRegistry.compatibility) || 'BACKWARD';
   const content = { ...topics, schemaRegistry };
   try {
-    const subjects = await selectVersions(registry, existing, level === fileLevel ? undefined : level, note);
+    const inheritedLevel = level === fileLevel ? undefined : level;
+    const subjects = await selectVersions(registry, { existing, applied }, inheritedLevel, note);
     const { schemas, files } = await describeSchemas(subjects, fileLevel, existing?.root);
     return { content: subjects.length === 0 ? content : { ...content, schemas }, files, notes };
   } catch (error) {

@@ -4,10 +4,12 @@ import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { inheritContext } from '../../client/schemas/subjectContext.ts';
 import { hasContent } from '../../client/schemas/versionMetadata.ts';
 import type { LinkedVersion } from '../../client/schemas/versionRegistrar.ts';
+import type { ClusterFile } from './clusterFile.ts';
 import { type DeclaredVersion, readDeclaredSchemas } from './declaredSchemas.ts';
 import type { AddNote } from './describeAsClusterFile.ts';
 import type { LoadedClusterFile } from './loadClusterFile.ts';
 import { readSubjects, type SavedVersion } from './readSubjects.ts';
+import { expandEntry } from './subjectEntry.ts';
 
 /** A version that is in the existing file, in the registry, or in both. */
 export interface ListedVersion extends LinkedVersion {
@@ -20,7 +22,10 @@ const maxSubjects = 1000;
 /** @param inheritedLevel the registry's default level, if that of the file differs */
 export async function selectVersions(
   registry: RegistryAdmin,
-  existing: LoadedClusterFile | undefined,
+  {
+    existing,
+    applied,
+  }: { readonly existing: LoadedClusterFile | undefined; readonly applied: ClusterFile | undefined },
   inheritedLevel: string | undefined,
   note: AddNote,
 ) {
@@ -45,10 +50,13 @@ export async function selectVersions(
     note((l10n) => l10n.t("Kept the project's schema of {0}, which the registry lacks.", subject), subject);
   }
   const listWanted = (subject: string) => current.get(subject)?.versions ?? [];
-  const getLevel = (subject: string): string | undefined => {
-    const config = current.get(subject)?.config;
-    return config === undefined ? declared.get(subject)?.compatibility : (config.level ?? inheritedLevel);
-  };
+  const levels = new Map(Array.from(declared, ([subject, { compatibility }]) => [subject, compatibility]));
+  for (const [subject, { config }] of current)
+    if (config !== undefined)
+      levels.set(
+        subject,
+        mergeLevel(subject, levels.get(subject), config.level, applied, note) ?? inheritedLevel,
+      );
 
   const needed = new Set<SavedVersion>();
   const lists = new Map<string, ListedVersion[]>();
@@ -71,7 +79,8 @@ export async function selectVersions(
     const isImported =
       keepsImports && !declared.has(subject) && matches.size > 0 && new Set(versions).size === 1;
     const hasContract = versions.some(({ metadata, ruleSet }) => hasContent(metadata) || hasContent(ruleSet));
-    if (!isImported || hasContract || getLevel(subject)) for (const version of versions) needed.add(version);
+    if (!isImported || hasContract || levels.get(subject))
+      for (const version of versions) needed.add(version);
   }
   for (const saved of needed) {
     const { subject, references } = saved;
@@ -85,8 +94,25 @@ export async function selectVersions(
     // A start registers an object before the files that import its type.
     const isExtendedImport = imports.has(subject) && versions.some((version) => !version.declared);
     const keepsObject = isExtendedImport || declared.get(subject)?.isObject === true;
-    return { subject, compatibility: getLevel(subject), versions, keepsObject };
+    return { subject, compatibility: levels.get(subject), versions, keepsObject };
   });
+}
+
+/** The file keeps a level that only it has, and one that was edited since it was last applied. */
+function mergeLevel(
+  subject: string,
+  own: string | undefined,
+  current: string | undefined,
+  applied: ClusterFile | undefined,
+  note: AddNote,
+): string | undefined {
+  if (own === undefined || current === undefined || own === current) return own ?? current;
+  if (own === expandEntry(applied?.schemas?.[subject] ?? []).compatibility) return current;
+  note(
+    (l10n) => l10n.t("Kept the file's pending level of subject {0}. The registry has {1}.", subject, current),
+    subject,
+  );
+  return own;
 }
 
 /**

@@ -75,8 +75,8 @@ async function startFrom(file: LoadedClusterFile): Promise<Cluster> {
 }
 
 /** Follows the steps of the editor's command. With an existing file, it merges. */
-async function save(original: Cluster, existing?: LoadedClusterFile) {
-  const description = await project.describeAsClusterFile(original, existing);
+async function save(original: Cluster, existing?: LoadedClusterFile, applied = existing?.content) {
+  const description = await project.describeAsClusterFile(original, existing, applied);
   const { content, files, notes } = existing ? mergeDescription(existing.content, description) : description;
   if (existing) for (const path of files.keys()) assert.ok(!existsSync(join(existing.root, path)), path);
   const file = await write(content, files, existing?.root);
@@ -566,6 +566,24 @@ describe('the object form of a subject', () => {
     await provisionCluster(file, { ...cluster, seeds: false });
     const bill = await cluster.registry.version('bill', 'latest');
     assert.deepEqual(bill?.references, [{ name: 'Money', subject: 'money', version: 3 }]);
+  });
+
+  it('keeps its level in a merge, unless only the registry has changed it', async () => {
+    const withLevel = (compatibility: 'FULL' | 'FORWARD') => ({
+      schemas: { money: { compatibility, versions: ['m1.avsc'] } },
+    });
+    const cluster = await startFrom(await write(withLevel('FULL'), files));
+    const merge = async (applied: ClusterFile) => {
+      const { schemas, notes } = await save(cluster, await write(withLevel('FORWARD'), files), applied);
+      return [Object(schemas.money).compatibility, ...notes];
+    };
+    assert.deepEqual(await merge(withLevel('FULL')), [
+      'FORWARD',
+      "Kept the file's pending level of subject money. The registry has FULL.",
+    ]);
+    assert.deepEqual(await merge(withLevel('FORWARD')), ['FULL']);
+    await cluster.registry.setLevel('money', undefined);
+    assert.deepEqual(await merge({}), ['FORWARD']);
   });
 
   it('is checked against its own level, unless a version skips the check', async () => {

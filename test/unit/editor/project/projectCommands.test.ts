@@ -166,6 +166,7 @@ describe('the project commands', () => {
 
   describe('Save Cluster as Project File', () => {
     const service = {
+      profile: { id: 'embedded', name: 'Embedded' },
       metadata: async () => ({
         brokers: [{ id: 1 }],
         topics: [{ name: 'orders', internal: false, partitions: [{ replicas: [1] }] }],
@@ -178,6 +179,17 @@ describe('the project commands', () => {
       const target = connectedResolvers.cluster({}, { service, registry } as never, {} as never);
       return saveClusterAsFile(target, local as never);
     };
+
+    it('names a topic whose pending edit Merge has kept', async () => {
+      writeClusterFile('{ "topics": { "orders": { "partitions": 8, "configs": { "retention.ms": 5 } } } }');
+      user.selects = 'Merge';
+      await save(undefined, { embedded: {}, project: { file: { content: { topics: { orders: {} } } } } });
+      assert.match(
+        readClusterFile(),
+        /pending partitions of topic orders.*"partitions": 8.*"retention.ms": 5/s,
+      );
+      assert.match(user.messages.join(), /warning: Saved .* differ from the cluster, in orders\./);
+    });
 
     for (const choice of ['Merge', 'Replace']) {
       it(`keeps an empty registry after ${choice}`, async () => {

@@ -1,5 +1,7 @@
 /** Merging a running cluster's description into an existing cluster file. */
 import assert from 'node:assert/strict';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
+import type { ClusterFileTopic } from '../../../../src/services/project/clusterFile.ts';
 import { mergeDescription } from '../../../../src/services/project/mergeDescription.ts';
 
 describe('merging a description into a cluster file', () => {
@@ -27,6 +29,51 @@ describe('merging a description into a cluster file', () => {
       topics: { orders: { partitions: 6, replicationFactor: 1 }, old: {} },
       schemas: { a, ab },
     });
+  });
+
+  function mergeOrders(file: ClusterFileTopic, cluster: ClusterFileTopic, applied?: ClusterFileTopic) {
+    const running = { brokers: 1, topics: { orders: { partitions: 3, replicationFactor: 1, ...cluster } } };
+    const { content, notes } = mergeDescription(
+      { topics: { orders: file } },
+      { content: running, files: new Map(), notes: [] },
+      applied && { topics: { orders: applied } },
+    );
+    const { partitions, configs } = content.topics?.orders ?? {};
+    return [partitions, configs, ...notes.map(({ text }) => text(englishLocalizer))];
+  }
+
+  it('keeps the configs that only the file has, and adds those that only the cluster has', () => {
+    assert.deepEqual(
+      mergeOrders({ configs: { a: 1, ratio: 1 } }, { configs: { b: '2', ratio: '1.0' } }, {}),
+      [3, { a: 1, ratio: 1, b: '2' }],
+    );
+  });
+
+  it('keeps and reports the edits since the file was applied, including a removed config', () => {
+    const applied = { partitions: 3, configs: { a: '1', b: '1' } };
+    assert.deepEqual(mergeOrders({ partitions: 12, configs: { a: 2 } }, applied, applied), [
+      12,
+      { a: 2 },
+      "Kept the file's pending partitions of topic orders. The cluster has 3.",
+      "Kept the file's pending a of topic orders. The cluster has 1.",
+      "Kept the file's pending b of topic orders. The cluster has 1.",
+    ]);
+  });
+
+  it('takes the values that have changed only in the cluster', () => {
+    const file = { partitions: 3, configs: { a: 1 } };
+    assert.deepEqual(mergeOrders(file, { partitions: 6, configs: { a: '2' } }, file), [6, { a: '2' }]);
+  });
+
+  it('keeps what Apply would change, if it is unknown what was applied', () => {
+    assert.deepEqual(mergeOrders({ partitions: 1 }, {}), [3, undefined]);
+    const merged = mergeOrders({ partitions: 6, configs: { a: 1 } }, { configs: { a: '2' } });
+    assert.deepEqual([merged.slice(0, 2), merged.length], [[6, { a: 1 }], 4]);
+  });
+
+  it('has enough brokers for the replicas that it keeps', () => {
+    const single = { ...description, content: { brokers: 1 } };
+    assert.equal(mergeDescription({ topics: { a: { replicationFactor: 3 } } }, single).content.brokers, 3);
   });
 
   it('turns on a registry that the file has turned off only to add schemas', () => {
