@@ -208,6 +208,9 @@ describe('lessons', function () {
   it('deletes the topics of the lessons on request', async () => {
     await clickViewAction(page, 'Learn', 'Show All Lessons');
     await learn.getByRole('button', { name: 'Delete them' }).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByText(/event\.accepted\.v1 \(messages: 0\)/).waitFor();
+    await dialog.getByRole('button', { name: 'Delete' }).click();
     await learn.getByText('Lesson topics').waitFor({ state: 'detached' });
     await page.getByRole('treeitem', { name: 'learn.order' }).first().waitFor({ state: 'detached' });
   });

@@ -11,6 +11,7 @@ import type { LessonNameRules } from '../../views/learn/lessons/names.ts';
 import { allLessons } from '../../views/learn/lessons.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { runCommand } from '../commands/runCommand.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { registerLearnView } from './learnView.ts';
 
 export interface LearnDependencies {
@@ -32,6 +33,7 @@ export function registerLearning(context: vscode.ExtensionContext, dependencies:
     every,
     topicsChanged,
     l10n: vscode.l10n,
+    confirm: vsCodeDialogs.confirm,
     lessons: allLessons(vscode.l10n, rules),
     globalState: context.globalState,
     workspaceState: context.workspaceState,

@@ -35,7 +35,7 @@ export async function executeTopicDeletion(
   );
 }
 
-/** Deletes topics that the example or a lesson has created, which needs no confirmation. */
+/** Deletes topics that the example has created, which needs no confirmation. */
 export async function deletePracticeTopics(service: ClusterService, names: readonly string[]): Promise<void> {
   requireDone(await executeTopicDeletion(service, await planTopicDeletion(service, names)));
 }

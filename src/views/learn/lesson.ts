@@ -85,7 +85,7 @@ export type StepStatus =
       /** It stays on the screen, so it reports what happened or states something that remains true. */
       readonly text: string;
       readonly parts?: readonly ResultPart[];
-      /** A topic that the user created in this step. It is deleted with the other lesson data. */
+      /** A topic that appeared in this step. It may be an application's, so deleting it is confirmed. */
       readonly createdTopic?: string;
       readonly linksToChart?: true;
     }

@@ -5,7 +5,6 @@
 
 import type { Disposable } from '../../base/disposable.ts';
 import { Emitter } from '../../base/emitter.ts';
-import type { Localizer } from '../../base/localizer.ts';
 import type { UntypedStorage } from '../../base/stateStorage.ts';
 import { TaskQueue } from '../../base/taskQueue.ts';
 import { toKafkaError } from '../../client/errors.ts';
@@ -25,18 +24,16 @@ import { LessonRun } from './lessonRun.ts';
 import { startTraffic } from './lessons/lag.ts';
 import { showChart } from './lessons/sharing.ts';
 import { type LessonToolDependencies, LessonTools } from './lessonTools.ts';
+import { type LessonTopicDependencies, LessonTopics } from './lessonTopics.ts';
 import { findObstacle, type LessonObstacle } from './obstacles.ts';
 import { endOffsets, stableMembers } from './snapshotQueries.ts';
 import { WrittenMessages } from './writtenMessages.ts';
 
-export interface LessonControllerDependencies extends LessonToolDependencies {
+export interface LessonControllerDependencies extends LessonToolDependencies, LessonTopicDependencies {
   readonly live: Pick<LiveCluster, 'cluster' | 'snapshot' | 'refresh' | 'watch' | 'onDidChange'>;
   readonly lessons: readonly Lesson[];
   /** Stores the lessons that the user has completed. */
   readonly globalState: UntypedStorage;
-  /** Stores the topics that lessons have created on this workspace's cluster. */
-  readonly workspaceState: UntypedStorage;
-  readonly l10n: Localizer;
   readonly shown: Readonly<DashboardViewState>;
   now(): number;
 }
@@ -44,7 +41,6 @@ export interface LessonControllerDependencies extends LessonToolDependencies {
 type PressedButton = Extract<LearnRequest, { readonly type: 'press' }>['button'];
 
 const doneKey = 'eddy.learn.done';
-const topicsKey = 'eddy.learn.topics';
 const pollIntervalMs = 1_000;
 const pauseTrafficAfterMs = 60_000;
 
@@ -52,6 +48,7 @@ export class LessonController {
   readonly lessons: readonly Lesson[];
   readonly #deps: LessonControllerDependencies;
   readonly #tools: LessonTools;
+  readonly #topics: LessonTopics;
   readonly #written = new WrittenMessages();
   readonly #changed = new Emitter();
   readonly onDidChange = this.#changed.event;
@@ -71,7 +68,8 @@ export class LessonController {
   constructor(dependencies: LessonControllerDependencies) {
     this.#deps = dependencies;
     this.lessons = dependencies.lessons;
-    this.#tools = new LessonTools(dependencies, this.#written);
+    this.#topics = new LessonTopics(dependencies);
+    this.#tools = new LessonTools(dependencies, this.#written, this.#topics);
     this.#liveSubscription = dependencies.live.onDidChange(() => this.#fireChange());
   }
 
@@ -119,12 +117,9 @@ export class LessonController {
     return this.#doneIds.includes(id);
   }
 
-  /** The existing topics that lessons have created. */
+  /** The existing topics that lessons have created or used. */
   get topics(): readonly string[] {
-    const existing = this.#deps.live.cluster?.topics.map(({ name }) => name) ?? [];
-    return [...new Set([learnTopic, ...readStoredList(this.#deps.workspaceState, topicsKey)])].filter(
-      (name) => existing.includes(name),
-    );
+    return this.#topics.filter(this.#deps.live.cluster?.topics ?? []).map(({ name }) => name);
   }
 
   setVisible(visible: boolean): void {
@@ -162,10 +157,7 @@ export class LessonController {
   async removeLessonData(): Promise<void> {
     await this.#queue.run(async () => {
       await this.#close();
-      await this.#runAndReport(async () => {
-        await this.#tools.remove(this.topics);
-        await this.#deps.workspaceState.update(topicsKey, undefined);
-      });
+      await this.#runAndReport(() => this.#tools.remove());
     });
   }
 
@@ -180,7 +172,7 @@ export class LessonController {
     await this.#runAndReport(async () => {
       if (this.#deps.embeddedCluster() === undefined) await this.#tools.startCluster();
       await this.#deps.live.refresh();
-      if (lesson.usesTopic && !this.topics.includes(learnTopic)) await this.#tools.createTopic();
+      if (lesson.usesTopic) await this.#prepareTopic();
       if (this.#needsReset(lesson)) await this.#tools.resetGroup();
       this.#deps.practice.setGroupRate(learnGroup, lesson.consumerRate);
       const connection = this.#deps.connection();
@@ -196,6 +188,12 @@ export class LessonController {
     });
     if (this.#run === undefined) await this.#stopMessages();
     this.#updatePolling();
+  }
+
+  async #prepareTopic(): Promise<void> {
+    const topics = this.#deps.live.cluster?.topics ?? [];
+    if (topics.some(({ name }) => name === learnTopic)) await this.#topics.remember(topics, learnTopic);
+    else await this.#tools.createTopic();
   }
 
   #needsReset({ usesTopic, view }: Lesson): boolean {
@@ -244,7 +242,8 @@ export class LessonController {
   }
 
   get #doneIds(): readonly string[] {
-    return readStoredList(this.#deps.globalState, doneKey);
+    const stored = this.#deps.globalState.get(doneKey);
+    return Array.isArray(stored) ? stored.filter((item) => typeof item === 'string') : [];
   }
 
   async #runAndReport(task: () => unknown): Promise<void> {
@@ -306,22 +305,13 @@ export class LessonController {
     }
     const completed = snapshot && run?.update(snapshot, this.#deps.embeddedCluster()?.events.events ?? []);
     if (completed?.createdTopic !== undefined)
-      this.#addToStoredList(this.#deps.workspaceState, topicsKey, completed.createdTopic);
+      void this.#topics.remember(snapshot?.reading.cluster.topics ?? [], completed.createdTopic);
     if (completed && run && run.currentStep === undefined)
-      this.#addToStoredList(this.#deps.globalState, doneKey, run.lesson.id);
+      void this.#deps.globalState.update(doneKey, [...new Set([...this.#doneIds, run.lesson.id])]);
     this.#fireChange();
-  }
-
-  #addToStoredList(storage: UntypedStorage, key: string, item: string): void {
-    void storage.update(key, [...new Set([...readStoredList(storage, key), item])]);
   }
 
   #fireChange(): void {
     this.#changed.fire();
   }
-}
-
-function readStoredList(storage: UntypedStorage, key: string): readonly string[] {
-  const stored = storage.get(key);
-  return Array.isArray(stored) ? stored.filter((item) => typeof item === 'string') : [];
 }

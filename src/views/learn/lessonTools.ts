@@ -12,7 +12,6 @@ import { toKafkaError } from '../../client/errors.ts';
 import { deletePracticeGroup } from '../../client/groups/deleteGroup.ts';
 import { evictMembers } from '../../client/groups/removeMembers.ts';
 import { executeOffsetReset, planOffsetReset } from '../../client/groups/resetOffsets.ts';
-import { deletePracticeTopics } from '../../services/admin/topicDeletion.ts';
 import type { EmbeddedClusterControl } from '../../services/clusters/embedded/embeddedClusterControl.ts';
 import type { Activities } from '../../services/clusters/live/activities.ts';
 import type { CommandId } from '../commands/table.ts';
@@ -25,6 +24,7 @@ import {
   learnTopic,
   type OrderEvent,
 } from './lesson.ts';
+import type { LessonTopics } from './lessonTopics.ts';
 import { ordersWithKeys, publishOrders } from './orders.ts';
 import type { WrittenMessages } from './writtenMessages.ts';
 
@@ -48,7 +48,6 @@ export interface LessonConnection extends Pick<SessionConnection, 'startPractice
   readonly service: ClusterService;
 }
 
-const topicSettings = { partitions: 3, replicationFactor: 3 };
 const resetRetry = { timeoutMs: 10_000, delayMs: 200 };
 const activityId = 'learn';
 /** In messages per second. */
@@ -61,12 +60,14 @@ const trafficKeys = { first: 1_000, count: 9_000 };
 export class LessonTools implements LessonOperations {
   readonly #deps: LessonToolDependencies;
   readonly #written: WrittenMessages;
+  readonly #topics: LessonTopics;
   #sentCount = 0;
   #lastSendMs = 0;
   #stopTrafficTimer: (() => void) | undefined;
   #sending: Promise<unknown> | undefined;
 
-  constructor(dependencies: LessonToolDependencies, written: WrittenMessages) {
+  constructor(dependencies: LessonToolDependencies, written: WrittenMessages, topics: LessonTopics) {
+    this.#topics = topics;
     this.#written = written;
     this.#deps = dependencies;
   }
@@ -80,18 +81,14 @@ export class LessonTools implements LessonOperations {
     return await this.#deps.startCluster();
   }
 
-  /** Creates the lesson topic. An existing one is deleted first, because it may have too few partitions. */
   async createTopic(): Promise<void> {
-    const { service } = this.#connection;
-    const { topics, brokers } = await service.metadata();
-    if (topics.some(({ name }) => name === learnTopic)) await deletePracticeTopics(service, [learnTopic]);
-    const replicationFactor = Math.min(topicSettings.replicationFactor, brokers.length);
-    await service.createTopic({ ...topicSettings, name: learnTopic, replicationFactor });
+    await this.#topics.create(this.#connection.service);
     await this.#deps.topicsChanged();
   }
 
   async publish(orders: readonly OrderEvent[]): Promise<void> {
     await publishOrders(this.#connection.service, orders);
+    this.#topics.addPublished(orders.length);
     await this.#deps.topicsChanged();
   }
 
@@ -161,17 +158,20 @@ export class LessonTools implements LessonOperations {
   }
 
   /**
-   * Deletes the given topics and the lesson group.
+   * Deletes the topics and the group of the lessons, unless the user cancels.
    * @throws {KafkaError}
    */
-  async remove(topics: readonly string[]): Promise<void> {
+  async remove(): Promise<void> {
     await this.stopTraffic();
     if (this.#deps.practice.view.group === learnGroup) await this.#deps.practice.closeAll();
     const { service } = this.#connection;
-    await deletePracticeGroup(service, learnGroup);
-    const existing = (await service.metadata()).topics.map(({ name }) => name);
-    const toDelete = topics.filter((name) => existing.includes(name));
-    if (toDelete.length > 0) await deletePracticeTopics(service, toDelete);
+    if (!(await this.#topics.delete(service, this.#topics.filter((await service.metadata()).topics)))) return;
+    // An application may use the same group ID.
+    const { members, partitions } = await service.describeGroup(learnGroup);
+    const isOwnGroup =
+      members.every(({ clientId }) => isPracticeClientId(clientId)) &&
+      partitions.every(({ topic }) => topic === learnTopic);
+    if (isOwnGroup) await deletePracticeGroup(service, learnGroup);
     await this.#deps.topicsChanged();
   }
 
@@ -198,6 +198,7 @@ export class LessonTools implements LessonOperations {
     );
     this.#written.ignoreOnce(keys);
     this.#sending = publishOrders(service, ordersWithKeys(keys))
+      .then(() => this.#topics.addPublished(keys.length))
       .catch(() => undefined)
       .finally(() => {
         this.#sending = undefined;

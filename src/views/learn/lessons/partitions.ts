@@ -57,7 +57,7 @@ function createTopic(l10n: Localizer): LessonStep {
         return { kind: 'waiting', missing: l10n.t('Not every partition has a leader yet.') };
       }
       const text = l10n.t('Each of its {0} partitions has one broker as its leader.', existing.length);
-      return { kind: 'completed', text };
+      return { kind: 'completed', text, createdTopic: learnTopic };
     },
   };
 }

@@ -11,10 +11,12 @@ import { Activities } from '../../../../src/services/clusters/live/activities.ts
 import { LiveCluster } from '../../../../src/services/clusters/live/liveCluster.ts';
 import { DashboardViewState } from '../../../../src/views/dashboard/dashboardViewState.ts';
 import { PracticePool } from '../../../../src/views/dashboard/groups/practicePool.ts';
+import type { ConfirmOptions } from '../../../../src/views/dashboard/host/dashboardHost.ts';
 import { learnGroup, learnTopic } from '../../../../src/views/learn/lesson.ts';
 import { LessonController } from '../../../../src/views/learn/lessonController.ts';
 import { allLessons } from '../../../../src/views/learn/lessons.ts';
 import { eventually } from '../../../conformance/support.ts';
+import { ScriptedHost } from '../../../unit/views/dashboard/host/scriptedHost.ts';
 import { lenientRules } from '../../../unit/views/learn/lessonFixtures.ts';
 import { createInlineWorker } from '../../services/clusters/embedded/testWindow.ts';
 
@@ -26,6 +28,9 @@ export class Learner {
   readonly practice: PracticePool;
   readonly controller: LessonController;
   readonly shown = new DashboardViewState();
+  readonly confirmations: ConfirmOptions[] = [];
+  /** The user's response to each confirmation. */
+  confirms = false;
   readonly #embedded: EmbeddedCluster;
   readonly #live: LiveCluster;
   #tickCount = 0;
@@ -68,7 +73,7 @@ export class Learner {
       onDidChangeStatus: statusChanged.event,
     });
     const activities = new Activities();
-    const storage = { get: () => undefined, update: async () => {} };
+    const storage = new ScriptedHost().state;
     this.practice = new PracticePool(activities, this.#live);
     this.controller = new LessonController({
       live: this.#live,
@@ -84,6 +89,10 @@ export class Learner {
       lessons: allLessons(englishLocalizer, lenientRules),
       globalState: storage,
       workspaceState: storage,
+      confirm: async (options) => {
+        this.confirmations.push(options);
+        return this.confirms ? options.actions[0] : undefined;
+      },
       connection: () => connection,
       embeddedCluster: () => embedded.control,
       startCluster: async () => {},

@@ -55,6 +55,7 @@ describe('LessonController', () => {
       l10n: englishLocalizer,
       shown,
       now: () => 0,
+      confirm: async () => undefined,
       connection: () => undefined,
       embeddedCluster: () => ({ nodes, events: events as never, clients: [], ...changes }),
       startCluster: noop,
