@@ -166,11 +166,24 @@ describe('the Messages view', function () {
     await button(page.locator('#key-schema-line'), 'Decode as…').click();
     await pickItem(page, /^double/);
     await page.locator('.detail .key').getByText('6.097e-321').waitFor();
-    await button(page, 'Send back').click();
+    // The browser can deliver both clicks of a double click before the first dialog opens.
+    await button(page, 'Send back').evaluate((element: HTMLElement) => [element.click(), element.click()]);
     await button(dialog(page), 'Send Back').click();
     await page.locator('.status-line', { hasText: 'Messages sent back: 1 to pages.' }).waitFor();
     await capture(page, 'messages-sent-back');
     assert.equal(Number((await client.offsets(['pages']))[0]?.high), 2);
+    assert.equal(await dialog(page).count(), 0);
+  });
+
+  it('remembers after a reload that a dead letter was sent back', async () => {
+    await page.reload();
+    await messageRows(page).filter({ hasText: 'failed page' }).click();
+    await button(page, 'Send back').click();
+    await dialog(page)
+      .getByText(/Already sent back/)
+      .waitFor();
+    await capture(page, 'messages-sent-back-again');
+    await button(dialog(page), 'Cancel').click();
   });
 
   it('shows the type as a column only while the topic has several', async () => {

@@ -12,6 +12,7 @@ import type { ClusterInfo } from '../../client/model.ts';
 import { type Demand, mergeDemands } from '../../services/clusters/live/demand.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import { withSlowWarning } from '../../services/clusters/live/withSlowWarning.ts';
+import { ActionGuard } from './actionGuard.ts';
 import { type ClusterDependencies, ClusterSession } from './cluster/clusterSession.ts';
 import { summarizeCluster, summarizeConnecting } from './clusterSummary.ts';
 import { type ComparisonDependencies, ComparisonSession } from './comparison/comparisonSession.ts';
@@ -70,6 +71,7 @@ export interface SessionDependencies
 export class DashboardSession implements DashboardFrame {
   readonly #deps: SessionDependencies;
   readonly #views: readonly ViewSession[];
+  readonly #actionGuard = new ActionGuard();
   readonly #subscription: Disposable;
   /** Keeps the cluster state refreshing while the dashboard is visible. */
   #liveWatch: Disposable | undefined;
@@ -127,16 +129,7 @@ export class DashboardSession implements DashboardFrame {
   /** Handles a message from the webview. Unknown and invalid messages are ignored. */
   async receive(message: unknown): Promise<void> {
     try {
-      const request = frameRequest.safeParse(message).data;
-      if (request !== undefined) {
-        return await this.#handle(request);
-      }
-      for (const view of this.#views) {
-        const handling = view.receive(message);
-        if (handling !== undefined) {
-          return await handling;
-        }
-      }
+      await this.#actionGuard.run(message, () => this.#route(message));
     } catch (error) {
       this.#setError('action', error);
     }
@@ -293,6 +286,13 @@ export class DashboardSession implements DashboardFrame {
     const previous = this.#demandJson;
     this.#demandJson = JSON.stringify(this.#getDemand());
     if (this.isScheduled && this.#demandJson !== previous) void this.#deps.live.updateDemand();
+  }
+
+  #route(message: unknown): Promise<void> | undefined {
+    const request = frameRequest.safeParse(message).data;
+    let handling = request && this.#handle(request);
+    for (const view of this.#views) handling ??= view.receive(message);
+    return handling;
   }
 
   async #handle(request: FrameRequest): Promise<void> {

@@ -63,7 +63,12 @@ describe('sending dead letters back', () => {
     const records = await readTopic(client, deadLetterTopic);
     const sent: StoredRecord[] = [];
     await sendBack(
-      { records, isPartial: false, wasSent: () => false, onSent: (batch) => void sent.push(...batch) },
+      {
+        records,
+        isPartial: false,
+        createSentCheck: () => () => false,
+        onSent: (batch) => void sent.push(...batch),
+      },
       client,
       {
         l10n: englishLocalizer,

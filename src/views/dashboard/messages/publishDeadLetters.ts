@@ -20,6 +20,8 @@ interface DeadLetterOptions {
   readonly signal: AbortSignal;
   toMessage(record: StoredRecord): MessageToSend;
   onProgress(sent: number): void;
+  /** Receives the records that were acknowledged since the last call. */
+  onSent(records: readonly StoredRecord[]): void;
 }
 
 export interface DeadLetterReport {
@@ -33,11 +35,16 @@ export interface DeadLetterReport {
 
 /** Sends nothing if the topic would reject one of the messages. */
 export async function publishDeadLetters(options: DeadLetterOptions): Promise<DeadLetterReport> {
-  const { service, topic, records, l10n, signal, toMessage, onProgress } = options;
+  const { service, topic, records, l10n, signal, toMessage, onProgress, onSent } = options;
   const acknowledged: StoredRecord[] = [];
   const warnings: string[] = [];
   const recordAt = (line: number): StoredRecord => records[line - 1] as StoredRecord;
   const recorder = new SendRecorder();
+  let reportedCount = 0;
+  const reportSent = (): void => {
+    if (acknowledged.length > reportedCount) onSent(acknowledged.slice(reportedCount));
+    reportedCount = acknowledged.length;
+  };
   const toReport = (failure: PublishError | undefined): DeadLetterReport => {
     const result = recorder.toResult({
       topic,
@@ -56,7 +63,10 @@ export async function publishDeadLetters(options: DeadLetterOptions): Promise<De
     retryHeaders: 'remove',
     produceOptions: { ...followTopic(service), signal, onRetry: (error) => recorder.addRetry(error) },
     maxBatchMessages: chooseBatchMessages(records.length),
-    onProgress,
+    onProgress: (sent) => {
+      reportSent();
+      onProgress(sent);
+    },
     onAcknowledged: (message, record) => {
       acknowledged.push(recordAt(message.line));
       recorder.addAcknowledged(message, record);
@@ -79,6 +89,8 @@ export async function publishDeadLetters(options: DeadLetterOptions): Promise<De
       error.localize(l10n),
     );
     return toReport({ name: 'INVALID_RECORD', message, retriable: false });
+  } finally {
+    reportSent();
   }
 }
 

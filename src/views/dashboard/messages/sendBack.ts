@@ -78,8 +78,9 @@ export interface DeadLetterSelection {
   readonly isPartial: boolean;
   /** The name of a dead-letter topic can contain a group's ID. */
   readonly groupIds?: readonly string[];
-  wasSent(record: StoredRecord): boolean;
-  /** Called with the records that the broker acknowledged. */
+  /** Returns a function that checks whether a record has been sent back so far. */
+  createSentCheck(): (record: StoredRecord) => boolean;
+  /** Called with each batch that the broker acknowledges, because a reload can end the send. */
   onSent(records: readonly StoredRecord[]): void;
 }
 
@@ -90,7 +91,7 @@ export async function sendBack(
 ): Promise<void> {
   if (!dialogs.checkWritable(service)) return;
   const { records, isPartial } = selection;
-  const unsent = records.filter((record) => !selection.wasSent(record));
+  const unsent = listUnsent(selection);
   const isResend = unsent.length === 0;
   const recordsToSend = byAge(isResend ? records : unsent);
   const cluster = await service.metadata();
@@ -123,6 +124,8 @@ export async function sendBack(
   // Start again if a topic was deleted during the prompts, because sending could auto-create it.
   if (!existingRoutes.every(({ topic }) => partitionCounts.has(topic)))
     return await sendBack(selection, service, dialogs);
+  // Another tab or another selection may have sent some of the messages during the prompts.
+  if (listUnsent(selection).length < unsent.length) return await sendBack(selection, service, dialogs);
   const toMessage = (record: StoredRecord): MessageToSend => {
     const message = toRedeliveryMessage(record, confirmation.keepsError);
     const target = findTarget(record);
@@ -131,6 +134,11 @@ export async function sendBack(
     return exists ? { ...message, partition: target.partition } : message;
   };
   dialogs.showResults(await sendAll(existingRoutes, toMessage, selection, service, dialogs), service.profile);
+}
+
+function listUnsent(selection: DeadLetterSelection): readonly StoredRecord[] {
+  const wasSent = selection.createSentCheck();
+  return selection.records.filter((record) => !wasSent(record));
 }
 
 interface RouteRecords {
@@ -183,8 +191,8 @@ async function sendAll(
         l10n: dialogs.l10n,
         signal,
         onProgress: (sent) => onProgress(done + sent),
+        onSent: (sent) => selection.onSent(sent),
       });
-      selection.onSent(acknowledged);
       dialogs.addToHistory?.(service.profile, { ...result, actionId });
       results.push({ topic, count: records.length, sent: acknowledged.length, failure, warnings });
       done += records.length;

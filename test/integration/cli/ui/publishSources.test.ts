@@ -49,7 +49,7 @@ async function sendRecordsBack({ service, signal }: Target, records: readonly St
   const host = new ScriptedHost();
   const markedOffsets: number[] = [];
   const onSent = (sent: readonly StoredRecord[]) => markedOffsets.push(...sent.map(({ offset }) => offset));
-  await sendBack({ records, isPartial: false, wasSent: () => false, onSent }, service, {
+  await sendBack({ records, isPartial: false, createSentCheck: () => () => false, onSent }, service, {
     ...createSendBackDialogs(host, () => true),
     confirmSendBack: async () => ({ keepsError: false }),
     withProgress: (_count, work) => work(signal, () => {}),

@@ -22,6 +22,7 @@ import { DashboardViewState } from '../../../../src/views/dashboard/dashboardVie
 import { PracticePool } from '../../../../src/views/dashboard/groups/practicePool.ts';
 import { SendFollower } from '../../../../src/views/dashboard/progress/sendFollower.ts';
 import { PublishHistory } from '../../../../src/views/dashboard/publish/publishHistory.ts';
+import { createDeferred } from '../../deferred.ts';
 import { countingFunctions } from '../../formats/kafkaFile/countingFunctions.ts';
 import { FakeCluster } from './fakeCluster.ts';
 import { FakeFlowCode } from './flow/fakeFlowCode.ts';
@@ -78,6 +79,7 @@ describe('DashboardSession', () => {
   /** The content of the large value store. */
   let storedValue: string;
   let templatesLoaded: Promise<void>;
+  let abortTransaction: (transactionalId: string) => Promise<void>;
 
   beforeEach(() => {
     prompts = [];
@@ -189,7 +191,7 @@ describe('DashboardSession', () => {
           : undefined,
       shown: new DashboardViewState(),
       chooseFault: async () => undefined,
-      abortTransaction: async () => undefined,
+      abortTransaction: (transactionalId) => abortTransaction(transactionalId),
       openJson: async () => undefined,
       formatFault: ({ api }) => api,
       topicSchemas: noSchemas,
@@ -235,6 +237,21 @@ describe('DashboardSession', () => {
     assert.ok(group);
     return group;
   }
+
+  it('ignores a repeated action until the first has ended, also by a failure', async () => {
+    const dialog = createDeferred();
+    const opened: string[] = [];
+    abortTransaction = (transactionalId) => {
+      opened.push(transactionalId);
+      return dialog.promise.then(() => Promise.reject(new Error('No coordinator.')));
+    };
+    const abort = (transactionalId: string) => send({ type: 'abortTransaction', transactionalId });
+    const clicks = ['a', 'a', 'b'].map(abort);
+    dialog.resolve();
+    await Promise.all(clicks);
+    await abort('a');
+    assert.deepEqual(opened, ['a', 'b', 'a']);
+  });
 
   it('forgets the denial of a group after Try again or a reload, but not when an error is dismissed', async () => {
     await openPage();

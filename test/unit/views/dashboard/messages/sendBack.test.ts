@@ -15,6 +15,7 @@ import type {
 } from '../../../../../src/views/dashboard/messages/sendBack.ts';
 import { useFakeClock } from '../../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';
+import { ScriptedHost } from '../host/scriptedHost.ts';
 import { noTestMessages } from '../publish/noTestMessages.ts';
 import { noSchemas } from './noSchemas.ts';
 import { record, traceDialogs } from './recordFixtures.ts';
@@ -96,7 +97,7 @@ describe('sending dead letters back', () => {
         showMessageDiff: async () => {},
         chooseExport: async () => undefined,
         sendBackDialogs: dialogs,
-        workspaceState: { get: () => undefined, update: async () => undefined },
+        workspaceState: new ScriptedHost().state,
         traceDialogs,
         control: () => undefined,
         live: { snapshot: undefined },
@@ -292,6 +293,17 @@ describe('sending dead letters back', () => {
         ['payments', undefined],
       ],
     );
+  });
+
+  it('confirms again, and skips a message that was sent during the confirmation', async () => {
+    const { confirmSendBack } = dialogs;
+    dialogs.confirmSendBack = async (plan) => {
+      dialogs.confirmSendBack = confirmSendBack;
+      await sendBack(0);
+      return await confirmSendBack(plan);
+    };
+    await sendBack();
+    assert.deepEqual([plans.at(-1)?.alreadySentCount, sent.length], [1, 3]);
   });
 
   it('edits a dead letter for its original topic, without the error headers', async () => {

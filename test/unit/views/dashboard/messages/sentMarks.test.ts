@@ -1,0 +1,43 @@
+/** Tests the stored marks of Send back. */
+import assert from 'node:assert/strict';
+import type { ClusterInfo } from '../../../../../src/client/model.ts';
+import { SentMarks } from '../../../../../src/views/dashboard/messages/sentMarks.ts';
+import { ScriptedHost } from '../host/scriptedHost.ts';
+
+const topic = 'pots-dlt';
+const createCluster = (id: string) =>
+  ({ clusterId: 'c', topics: [{ name: topic, id }] }) as unknown as ClusterInfo;
+const cluster = createCluster('first');
+const at = (offset: number, timestamp = 100) => ({ topic, partition: 0, offset, timestamp });
+
+describe('the marks of Send back', () => {
+  it('do not apply to other messages at the same offsets', () => {
+    const marks = new SentMarks(new ScriptedHost().state);
+    marks.add(cluster, [at(0), at(1)]);
+    assert.equal(marks.createCheck(createCluster('recreated'))(at(0)), false);
+    marks.add(cluster, [at(0, 200)]);
+    assert.deepEqual([at(0, 200), at(1, 200), at(1), at(2)].map(marks.createCheck(cluster)), [
+      true,
+      false,
+      true,
+      false,
+    ]);
+  });
+
+  it('are small for a long range, and limited for scattered offsets', () => {
+    const host = new ScriptedHost();
+    const marks = new SentMarks(host.state);
+    const measure = () => JSON.stringify([...host.stored]).length;
+    marks.add(
+      cluster,
+      Array.from({ length: 50_000 }, (_, index) => at(index)),
+    );
+    assert.ok(measure() < 200);
+    marks.add(
+      cluster,
+      Array.from({ length: 30_000 }, (_, index) => at(100_000 + 2 * index)),
+    );
+    assert.ok(measure() < 600_000);
+    assert.equal(marks.createCheck(cluster)(at(159_998)), true);
+  });
+});
