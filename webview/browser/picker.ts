@@ -125,7 +125,8 @@ export class Picker {
     if (step !== undefined && items.length > 0) {
       this.#position.value = (this.#position.value + step + items.length) % items.length;
     } else if (isSubmitKey(event)) {
-      this.#accept();
+      // Enter must not accept checked rows while the text matches nothing.
+      if (items.length > 0 || !this.#context.getCall().isMultiple) this.#accept();
     } else if (event.key === ' ' && this.#context.getCall().isMultiple && active !== undefined) {
       this.#select(active);
     } else {

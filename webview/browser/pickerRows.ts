@@ -14,13 +14,13 @@ export function filterRows(call: PickCall, text: string): { rows: ShownRow[]; mo
   const words = text.toLowerCase().split(/\s+/);
   const isMatch = (row: PickRow): boolean => {
     const searched = (call.matchOnDescription ? `${row.label} ${row.description}` : row.label).toLowerCase();
-    return row.kind === 'separator' || row.alwaysShow || words.every((word) => searched.includes(word));
+    return row.kind === 'separator' || words.every((word) => searched.includes(word));
   };
   const matches = call.rows
     .map((row, index): ShownRow => ({ ...row, index, isTyped: false }))
     .filter(isMatch)
     .filter((row, at, all) => row.kind !== 'separator' || (all[at + 1]?.kind ?? 'separator') !== 'separator');
-  const rows = matches.filter((row, at) => at < maxShownRows || row.alwaysShow);
+  const rows = matches.slice(0, maxShownRows);
   const more = matches.length - rows.length;
   if (text.trim() !== '') rows.sort((a, b) => Number(a.isFallback === true) - Number(b.isFallback === true));
   rows.push(...call.typed.rows.map((row, index) => ({ ...row, index, isTyped: true })));

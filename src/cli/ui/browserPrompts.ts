@@ -112,7 +112,7 @@ function toRow<Value>(entry: PickEntry<Value>): PickRow {
   if ('separator' in entry)
     return { ...toRow({ label: entry.separator, value: undefined }), kind: 'separator' };
   // Callers may add their own fields to an item, so only the known ones are copied.
-  const { label, description = '', detail = '', icon = '', isSelected = false, alwaysShow = false } = entry;
+  const { label, description = '', detail = '', icon = '', isSelected = false } = entry;
   const buttons = (entry.buttons ?? []).map((button) => ({ icon: button.icon, tooltip: button.tooltip }));
   const kind = entry.value === undefined ? 'information' : 'item';
   return {
@@ -122,7 +122,6 @@ function toRow<Value>(entry: PickEntry<Value>): PickRow {
     detail,
     icon,
     isSelected,
-    alwaysShow,
     isFallback: entry.isFallback,
     buttons,
   };

@@ -225,7 +225,6 @@ async function pickCluster(remotes: RemoteClusters): Promise<string | undefined>
   const addItem = {
     label: vscode.l10n.t('Connect to Kafka Cluster…'),
     icon: 'add',
-    alwaysShow: true,
     isFallback: true,
     value: '',
   };

@@ -96,7 +96,9 @@ export async function pick<Value>(
     typed = (text === '' ? options.itemsWithoutText : options.itemsForText?.(text)) ?? [];
     const rank = (entry: PickEntry<Value>) => (text === '' ? entry : demoteFallback(entry, text));
     // A listed name that the user has typed in full is not a search term.
-    const ranked = listed.map((entry) => ('label' in entry && entry.label === text ? entry : rank(entry)));
+    const ranked = listed
+      .map(requireMatch)
+      .map((entry) => ('label' in entry && entry.label === text ? entry : rank(entry)));
     if (text !== '') ranked.sort((a, b) => Number(isFallback(a)) - Number(isFallback(b)));
     picker.items = [...ranked, ...typed.map(rank)].map(toItem);
   };
@@ -147,6 +149,14 @@ export function pickMany<Value>(
   picker.selectedItems = picker.items.filter(({ picked }) => picked);
   return show<readonly Value[]>(picker, options, (accept) => {
     picker.onDidAccept(() => {
+      // Enter must not accept checked items while the text matches nothing. The full list is shown instead.
+      if (
+        picker.value !== '' &&
+        !entries.some((entry) => containsText(entry, picker.value, picker.matchOnDescription))
+      ) {
+        picker.value = '';
+        return;
+      }
       if (options.isRequired && picker.selectedItems.length === 0) return;
       accept(picker.selectedItems.flatMap(({ value }) => (value === undefined ? [] : [value])));
     });
@@ -223,6 +233,17 @@ function closeAfterDelay(quickInput: vscode.QuickInput): void {
   setTimeout(() => quickInput.dispose(), closeDelayMs);
 }
 
+/** An entry that stayed visible would become active after a mistyped filter, and Enter would select it. */
+function requireMatch<Value>(entry: PickEntry<Value>): PickEntry<Value> {
+  return 'label' in entry && entry.alwaysShow ? { ...entry, alwaysShow: false } : entry;
+}
+
+function containsText(entry: PickEntry<unknown>, text: string, matchOnDescription = false): boolean {
+  if ('separator' in entry) return false;
+  const searched = matchOnDescription ? `${entry.label} ${entry.description ?? ''}` : entry.label;
+  return searched.toLowerCase().includes(text.trim().toLowerCase());
+}
+
 function isFallback(entry: PickEntry<unknown>): boolean {
   return 'label' in entry && entry.isFallback === true;
 }
@@ -234,7 +255,7 @@ function isFallback(entry: PickEntry<unknown>): boolean {
 function demoteFallback<Value>(entry: PickEntry<Value>, text: string): PickEntry<Value> {
   if ('separator' in entry || !entry.isFallback) return entry;
   const { label, description = '', icon = 'add' } = entry;
-  const alwaysShow = entry.alwaysShow || label.toLowerCase().includes(text.toLowerCase());
+  const alwaysShow = entry.alwaysShow || containsText(entry, text);
   return { ...entry, icon, alwaysShow, label: '', description: joinLabels([label, description]) };
 }
 

@@ -86,7 +86,6 @@ async function pickService(
   items.push({
     label: l10n.t('Another folder…'),
     icon: 'folder',
-    alwaysShow: true,
     isFallback: true,
     value: 'browse',
   });

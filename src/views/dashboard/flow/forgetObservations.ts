@@ -26,9 +26,14 @@ export async function forgetObservations(
       value: [observation],
     };
   });
-  const all = { label: l10n.t('Forget all in this workspace'), value: own, alwaysShow: true };
+  const all = { label: l10n.t('Forget all in this workspace'), value: own, isFallback: true };
   const selected = await host.pick([...items, all], { title: l10n.t('Select a remembered arrow to forget') });
   if (selected === undefined) return;
+  if (selected === own) {
+    const message = l10n.t('Forget all remembered arrows of this workspace ({0})?', items.length);
+    const action = l10n.t('Forget');
+    if ((await host.confirm({ severity: 'warning', message, actions: [action] })) !== action) return;
+  }
   try {
     await flow.forget(selected);
   } catch (error) {

@@ -118,7 +118,6 @@ export interface PickRow {
   readonly detail: string;
   readonly icon: string;
   readonly isSelected: boolean;
-  readonly alwaysShow: boolean;
   readonly isFallback?: boolean | undefined;
   readonly buttons: readonly { readonly icon: string; readonly tooltip: string }[];
 }

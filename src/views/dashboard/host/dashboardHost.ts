@@ -162,7 +162,7 @@ export interface PickItem<Value> {
   readonly value: Value | undefined;
   /** The item is initially active in `pick`, or checked in `pickMany`. */
   readonly isSelected?: boolean;
-  /** The typed text does not hide the item. */
+  /** The typed text does not hide this result of `itemsForText`. A listed entry must match the text. */
   readonly alwaysShow?: boolean;
   /** Moves the item below the matches of the typed text. Set it if the item creates something. */
   readonly isFallback?: boolean;

@@ -25,7 +25,7 @@ export async function pickSchemaFile(
   }));
   // Only an editor has visible files and offers its file dialog. A browser does not reveal a file's path.
   if (project.listVisibleSchemaFiles !== undefined)
-    items.push({ label: l10n.t('Browse…'), alwaysShow: true, value: {} });
+    items.push({ label: l10n.t('Browse…'), isFallback: true, value: {} });
   if (items.length === 0) {
     return void host.notify('info', l10n.t('This folder has no .avsc, .proto or .schema.json file.'));
   }

@@ -178,7 +178,7 @@ describe('quick inputs', () => {
     await result;
   });
 
-  it('shows a fallback if its hidden label contains the text', async () => {
+  it('shows a listed fallback only if its hidden label contains the text', async () => {
     const picker = fakeQuickInput();
     const entries = [
       { label: 'orders-value', description: 'new subject', isFallback: true, value: 1 },
@@ -189,10 +189,27 @@ describe('quick inputs', () => {
     picker.type('NEWS');
     assert.deepEqual(
       picker.items.map((item) => 'alwaysShow' in item && item.alwaysShow),
-      [false, true, true],
+      [false, true, false],
     );
     picker.goBack();
     await result;
+  });
+
+  it('does not accept the checked items while the text matches nothing', async () => {
+    const picker = fakeQuickInput();
+    const result = pickMany(
+      [
+        { label: 'orders', value: 1, isSelected: true },
+        { label: 'pots', value: 2 },
+      ],
+      {},
+    );
+    picker.type('ordrs');
+    await picker.accept('orders');
+    assert.equal(picker.value, '');
+    picker.type('POT');
+    await picker.accept('pots');
+    assert.deepEqual(await result, [2]);
   });
 
   it('does not accept an empty selection if one is required', async () => {

@@ -8,7 +8,6 @@ function row(label: string, fields: Partial<PickRow> = {}): PickRow {
     detail: '',
     icon: '',
     isSelected: false,
-    alwaysShow: false,
     buttons: [],
   };
   return { kind: 'item', label, ...defaults, ...fields };
@@ -34,11 +33,11 @@ describe("the rows of the browser's picker", () => {
       row('payments', { description: 'new order' }),
       row('All', { kind: 'separator' }),
       row('Orders.new'),
-      row('Other…', { alwaysShow: true }),
+      row('Other…', { isFallback: true }),
     ];
     const indexes = (fields = {}) => filter(rows, 'NEW ord', fields).rows.map(({ index }) => index);
-    assert.deepEqual(indexes(), [2, 3, 4]);
-    assert.deepEqual(indexes({ matchOnDescription: true }), [0, 1, 2, 3, 4]);
+    assert.deepEqual(indexes(), [2, 3]);
+    assert.deepEqual(indexes({ matchOnDescription: true }), [0, 1, 2, 3]);
   });
 
   it('are limited, and end with the items for the typed text', () => {

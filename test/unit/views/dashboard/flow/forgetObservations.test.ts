@@ -16,4 +16,15 @@ describe('forgetObservations', () => {
       { label: 'orders → billing', description: 'last seen 2026-03-04' },
     ]);
   });
+
+  it('forgets all arrows only after a confirmation', async () => {
+    const observation = { folder: '/shop/billing', kind: 'group', topic: 'orders', seenAt: 0 } as Observation;
+    const services = [{ name: 'billing', root: '/shop', folder: 'billing' }];
+    const flow = { observations: [observation], forget: mock.fn(async () => {}) };
+    const all = 'Forget all in this workspace';
+    await forgetObservations(new ScriptedHost(all), { services }, flow);
+    assert.equal(flow.forget.mock.callCount(), 0);
+    await forgetObservations(new ScriptedHost(all, 'Forget'), { services }, flow);
+    assert.equal(flow.forget.mock.callCount(), 1);
+  });
 });
