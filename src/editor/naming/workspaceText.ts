@@ -2,6 +2,7 @@
  * Reads, opens and writes the workspace files that commands change. An open document takes precedence
  * over the file on disk.
  */
+import { existsSync } from 'node:fs';
 import * as vscode from 'vscode';
 import { type DecodedText, decodeText } from '../../base/decodeText.ts';
 
@@ -39,6 +40,10 @@ export async function hasUndecodedBytes(document: vscode.TextDocument): Promise<
 export async function writeWorkspaceText(file: vscode.Uri, text: string): Promise<void> {
   const document = await openWithDetectedEncoding(file);
   if (document === undefined) {
+    if (existsSync(file.fsPath))
+      throw new Error(
+        vscode.l10n.t('{0} was not changed, because it cannot be read. Check its permissions.', file.fsPath),
+      );
     await vscode.workspace.fs.writeFile(file, new TextEncoder().encode(text));
     return;
   }

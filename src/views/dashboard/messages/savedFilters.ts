@@ -8,7 +8,7 @@ import { type Infer, text } from '../requestSchema.ts';
 import type { MessageFilter } from './messagesProtocol.ts';
 import { messagesFilter } from './messagesRequests.ts';
 
-const maxNamedFilters = 100;
+export const maxNamedFilters = 100;
 const maxRecentFilters = 10;
 export const maxFilterNameLength = 100;
 

@@ -3,7 +3,13 @@
 import type { Localizer } from '../../../../base/localizer.ts';
 import type { HostDialogs, PickEntry } from '../../host/dashboardHost.ts';
 import type { MessageFilter } from '../messagesProtocol.ts';
-import { isSameFilter, maxFilterNameLength, type SavedFilter, type SavedFilters } from '../savedFilters.ts';
+import {
+  isSameFilter,
+  maxFilterNameLength,
+  maxNamedFilters,
+  type SavedFilter,
+  type SavedFilters,
+} from '../savedFilters.ts';
 
 interface FilterSelection {
   readonly action: 'use' | 'save' | 'rename' | 'delete';
@@ -38,20 +44,47 @@ async function applyAction(
   { action, saved }: FilterSelection,
   filters: SavedFilters,
 ): Promise<void> {
-  if (action === 'delete') return await filters.remove(saved);
-  const name = await promptForName(host, saved);
+  if (action === 'delete') {
+    if (await confirmRemoval(host, saved)) await filters.remove(saved);
+    return;
+  }
+  const name = await promptForName(host, saved, filters);
   if (name === undefined) return;
+  const replaced = filters.all.find((other) => other.name === name);
+  if (replaced !== undefined && name !== saved.name) {
+    const message = host.l10n.t('Replace the saved filter "{0}"?', name);
+    const actions = [host.l10n.t('Replace')];
+    if (!(await host.confirm({ severity: 'warning', message, detail: replaced.filter.text, actions })))
+      return;
+  }
   if (action === 'rename') await filters.rename(saved, name);
   else await filters.save(name, saved.filter);
 }
 
-async function promptForName(host: HostDialogs, saved: SavedFilter): Promise<string | undefined> {
+/** A recent filter needs no confirmation, because Eddy has stored it by itself. */
+async function confirmRemoval(host: HostDialogs, { name, filter }: SavedFilter): Promise<boolean> {
+  if (name === null) return true;
+  const message = host.l10n.t('Delete the saved filter "{0}"?', name);
+  const actions = [host.l10n.t('Delete')];
+  return (await host.confirm({ severity: 'warning', message, detail: filter.text, actions })) !== undefined;
+}
+
+async function promptForName(
+  host: HostDialogs,
+  saved: SavedFilter,
+  filters: SavedFilters,
+): Promise<string | undefined> {
   const { l10n } = host;
+  const otherNames = filters.all.flatMap(({ name }) => (name === null || name === saved.name ? [] : [name]));
   const name = await host.input({
     title: l10n.t('Filter Name'),
     prompt: saved.filter.text,
     value: saved.name ?? '',
     validate(text) {
+      if (otherNames.length >= maxNamedFilters && !otherNames.includes(text.trim())) {
+        const message = l10n.t('A topic can have {0} saved filters. Delete one first.', maxNamedFilters);
+        return { severity: 'error', message };
+      }
       if (text.trim() !== '' && text.length <= maxFilterNameLength) return undefined;
       return {
         severity: 'error',

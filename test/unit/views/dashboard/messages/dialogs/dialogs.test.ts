@@ -97,11 +97,39 @@ describe('pickFilter', () => {
     assert.deepEqual(host.pickers[0], ['Save the Current Filter…', '-- Saved', 'Old']);
   });
 
+  it('keeps a saved filter unless the user confirms its replacement or deletion', async () => {
+    const paid = { ...current, text: 'paid' };
+    for (const [inputs, expected] of [
+      [['Save the Current Filter…', 'Old'], paid],
+      [[{ label: 'Old', button: 'Delete' }], paid],
+      [['Save the Current Filter…', 'Old', 'Replace'], current],
+    ] as const) {
+      const host = new ScriptedHost(...inputs);
+      const filters = new SavedFilters(host.state, 'orders');
+      await filters.save('Old', paid);
+      await pickFilter(host, 'orders', filters, current);
+      assert.deepEqual(filters.all, [{ name: 'Old', filter: expected }]);
+    }
+  });
+
+  it('rejects a name above the limit, instead of dropping another filter', async () => {
+    const host = new ScriptedHost('Save the Current Filter…', 'A');
+    const filters = new SavedFilters(host.state, 'orders');
+    for (let index = 0; index < 100; index++) await filters.save(`B${index}`, { ...current, text: 'paid' });
+    await pickFilter(host, 'orders', filters, current);
+    assert.deepEqual(host.messages, ['error: A topic can have 100 saved filters. Delete one first.']);
+  });
+
   it('renames and deletes a filter with its buttons', async () => {
-    const host = new ScriptedHost({ label: 'Old', button: 'Rename…' }, 'New', {
-      label: 'New',
-      button: 'Delete',
-    });
+    const host = new ScriptedHost(
+      { label: 'Old', button: 'Rename…' },
+      'New',
+      {
+        label: 'New',
+        button: 'Delete',
+      },
+      'Delete',
+    );
     const filters = new SavedFilters(host.state, 'orders');
     await filters.save('Old', current);
     assert.equal(await pickFilter(host, 'orders', filters, current), undefined);
