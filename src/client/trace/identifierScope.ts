@@ -26,37 +26,40 @@ export class IdentifierScope {
   readonly #tracedEntity: string | undefined;
   readonly #originTopic: string;
   readonly #isKey: boolean;
-  readonly #isNumber: boolean;
+  /** Set if the origin is a field whose path starts with `key` or `value`. */
+  readonly #side: string | undefined;
+  readonly isNumber: boolean;
 
   constructor({ origin, originTopic = '', value }: TraceRequest) {
     const path =
       origin?.kind === 'field' ? origin.path : origin?.kind === 'header' ? [origin.name] : undefined;
     this.#name = path === undefined ? 'id' : toName(path);
     this.#entity = isCorrelationName(this.#name) ? '' : identifierName.exec(this.#name)?.[1];
-    this.#tracedEntity = this.isPlainId ? findEntity(originTopic) : this.#entity || undefined;
+    this.#tracedEntity = this.#isPlainId ? findEntity(originTopic) : this.#entity || undefined;
     this.#originTopic = originTopic;
     this.#isKey = origin?.kind === 'key';
-    this.#isNumber = /^-?[\d.]+$/.test(value);
+    this.#side = path?.[0] === 'key' || path?.[0] === 'value' ? path[0] : undefined;
+    this.isNumber = /^-?[\d.]+$/.test(value);
   }
 
   /** True if the origin is a key or a plain `id`. */
-  get isPlainId(): boolean {
+  get #isPlainId(): boolean {
     return this.#name === 'id';
   }
 
   /** A price of 200 is not the key 200. Such collisions are rare for text. */
   get includesKeys(): boolean {
-    return !this.#isNumber || this.#entity !== undefined;
+    return !this.isNumber || this.#entity !== undefined;
   }
 
   /** @param path the path of a field, or the name of a header */
   includesField(topic: string, path: readonly string[]): boolean {
     const name = toName(path);
-    if (name === this.#name) return true;
+    if (name === this.#name || name === this.#tracedEntity) return true;
     if (isCorrelationName(name)) return this.#entity !== undefined;
     const entity = identifierName.exec(name)?.[1];
     if (entity === undefined || this.#entity === undefined) return false;
-    if (entity === '') return this.#isNumber || this.#entity === '' || isNamedAfter(topic, this.#entity);
+    if (entity === '') return this.isNumber || this.#entity === '' || isNamedAfter(topic, this.#entity);
     if (this.#entity !== '') return entity === this.#entity;
     return isNamedAfter(this.#originTopic || topic, entity);
   }
@@ -64,7 +67,7 @@ export class IdentifierScope {
   /** Returns true for the field that refers to the traced entity in any topic, such as `orderId`. */
   isEntityField(path: readonly string[]): boolean {
     if (this.#tracedEntity === undefined) return false;
-    return toName(path) === (this.isPlainId ? `${this.#tracedEntity}id` : this.#name);
+    return toName(path) === (this.#isPlainId ? `${this.#tracedEntity}id` : this.#name);
   }
 
   /** Returns true for the `id` of a message in the topic whose key is traced. */
@@ -72,10 +75,22 @@ export class IdentifierScope {
     return this.#isKey && topic === this.#originTopic && path[0] === 'value' && toName(path) === 'id';
   }
 
-  /** Returns true if the traced value, as a key or a plain `id` of the topic, can identify something else. */
-  isAmbiguousIn(topic: string): boolean {
-    if (!this.#isNumber || this.#tracedEntity === undefined) return false;
-    return !isNamedAfter(topic, this.#tracedEntity);
+  /** @param path undefined for the key */
+  isTracedPart(topic: string, path: readonly string[] | undefined): boolean {
+    if (topic !== this.#originTopic) return false;
+    if (this.#isKey) return path === undefined;
+    return path !== undefined && toName(path) === this.#name && (this.#side ?? path[0]) === path[0];
+  }
+
+  /** Returns true for `orderId`, `orderNumber` and `order` in a trace of an order. */
+  isNamedAfterEntity(path: readonly string[]): boolean {
+    const name = toName(path);
+    if (name === this.#name) return !this.#isPlainId;
+    if (this.#tracedEntity === undefined) return false;
+    const entity = identifierName.exec(name)?.[1] ?? name;
+    if (name === this.#tracedEntity || entity === this.#tracedEntity) return true;
+    // The entity of `purchase-orders` is also called `purchaseOrder`.
+    return this.#isPlainId && entity.endsWith(this.#tracedEntity) && isNamedAfter(this.#originTopic, entity);
   }
 }
 

@@ -10,15 +10,9 @@ export interface TraceMatch extends Pick<TraceStep, 'record' | 'matchedIn'> {
 const maxUncertainMatches = 100;
 
 export class MatchRelations {
-  readonly #originTopic: string | undefined;
   readonly #countsByTopic = new Map<string, { possible: number; other: number }>();
   /** The origin's messages can contradict the name of their topic, as if `orders` is keyed by customer. */
   #isEntityWrong = false;
-
-  /** @param originTopic set if the origin is the key or `id` of this topic's messages */
-  constructor(originTopic: string | undefined) {
-    this.#originTopic = originTopic;
-  }
 
   /** The possibly unrelated steps that `add` has rejected. */
   get gaps(): readonly TraceGap[] {
@@ -31,11 +25,8 @@ export class MatchRelations {
 
   /** Counts a match, and returns false if its topic has too many uncertain ones. */
   add(topic: string, relation: Relation): boolean {
-    if (relation === 'same') return true;
-    if (topic === this.#originTopic) {
-      if (relation === 'other') this.#isEntityWrong = true;
-      return true;
-    }
+    if (relation === 'contradicting') this.#isEntityWrong = true;
+    if (relation !== 'possible' && relation !== 'other') return true;
     const counts = this.#countsByTopic.get(topic) ?? { possible: 0, other: 0 };
     this.#countsByTopic.set(topic, counts);
     counts[relation] += 1;
@@ -49,7 +40,12 @@ export class MatchRelations {
       .map(({ record, matchedIn, relation }) => ({
         record,
         matchedIn,
-        isPossiblyUnrelated: relation !== 'same' && record.topic !== this.#originTopic,
+        isPossiblyUnrelated: !this.#isCertain(relation),
       }));
+  }
+
+  #isCertain(relation: Relation): boolean {
+    if (relation === 'named') return !this.#isEntityWrong;
+    return relation === 'same' || relation === 'contradicting';
   }
 }

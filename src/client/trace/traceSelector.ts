@@ -18,7 +18,7 @@ const maxSampledBytes = 4 * 1024;
 
 export class TraceSelector {
   readonly prefilter: TracePrefilter;
-  readonly relations: MatchRelations;
+  readonly relations = new MatchRelations();
   readonly #matcher: ValueMatcher;
   readonly #samples = new Map<string, { seen: number; readonly records: StoredRecord[] }>();
   readonly #decoders: ReadonlyMap<string, RecordDecoder>;
@@ -28,7 +28,6 @@ export class TraceSelector {
   constructor(request: TraceRequest, decoders: ReadonlyMap<string, RecordDecoder>) {
     this.#decoders = decoders;
     this.#matcher = new ValueMatcher(request);
-    this.relations = new MatchRelations(this.#matcher.tracesPlainId ? request.originTopic : undefined);
     this.prefilter = new TracePrefilter(this.#matcher.value, (topic) => decoders.get(topic));
   }
 

@@ -20,10 +20,14 @@ import { parseTraceId } from './traceContext.ts';
 import type { TraceRequest } from './traceValue.ts';
 
 /**
- * The relation of a match to the traced entity. `possible`: only an ambiguous key or `id` matches. `other`:
- * the message's own field for the entity has only other values.
+ * The relation of a match to the traced entity.
+ * - `same`: the message has the traced part in the origin's topic, or a correlation header.
+ * - `contradicting`: it has the traced part, but another ID for the entity that its topic is named after.
+ * - `named`: a field that is named after the entity matches.
+ * - `possible`: the number matches only in a part that can identify something else.
+ * - `other`: the message's own field for the entity has only other values.
  */
-export type Relation = 'same' | 'possible' | 'other';
+export type Relation = 'same' | 'contradicting' | 'named' | 'possible' | 'other';
 
 type Path = (string | number)[];
 type FieldTest = (field: unknown, path: Path) => boolean;
@@ -56,11 +60,6 @@ export class ValueMatcher {
     this.#scope = matchesAnywhere ? undefined : new IdentifierScope(request);
   }
 
-  /** True if the origin is a short key or `id`, so that only its topic names the entity. */
-  get tracesPlainId(): boolean {
-    return this.#scope?.isPlainId === true;
-  }
-
   /** Returns the first part that matches, such as `key`, `header traceparent` or `value.id`. */
   match(record: StoredRecord): string | undefined {
     return this.#findMatch(record, (path) => this.#isInScope(record.topic, path));
@@ -70,16 +69,26 @@ export class ValueMatcher {
   relate(record: StoredRecord): Relation {
     const scope = this.#scope;
     if (scope === undefined) return 'same';
-    const matchesIn = (kind: ReturnType<typeof classifyName>): boolean =>
+    const { topic } = record;
+    const matchesField = (accepts: (path: readonly string[]) => boolean): boolean =>
       this.#findMatch(
         record,
-        (path) => path !== undefined && classifyName(path) === kind && this.#isInScope(record.topic, path),
+        (path) => path !== undefined && accepts(path) && this.#isInScope(topic, path),
       ) !== undefined;
-    if (matchesIn('entity')) return 'same';
-    if (hasSetField(record, (path) => scope.isEntityField(path))) return 'other';
-    if (hasSetField(record, (path) => scope.isOriginId(record.topic, path)) && !matchesIn('plain'))
-      return 'other';
-    return scope.isAmbiguousIn(record.topic) && !matchesIn('correlation') ? 'possible' : 'same';
+    const isNamed = matchesField((path) => scope.isNamedAfterEntity(path));
+    const hasOtherEntity = !isNamed && hasSetField(record, (path) => scope.isEntityField(path));
+    if (this.#findMatch(record, (path) => scope.isTracedPart(topic, path)) !== undefined) {
+      const hasOtherId =
+        !isNamed &&
+        hasSetField(record, (path) => scope.isOriginId(topic, path)) &&
+        !matchesField((path) => classifyName(path) === 'plain');
+      return hasOtherEntity || hasOtherId ? 'contradicting' : 'same';
+    }
+    if (hasOtherEntity && !matchesField((path) => classifyName(path) === 'entity')) return 'other';
+    // Only the path of a header has a single segment.
+    if (!scope.isNumber || matchesField((path) => path.length === 1 && classifyName(path) === 'correlation'))
+      return 'same';
+    return isNamed ? 'named' : 'possible';
   }
 
   #isInScope(topic: string, path: readonly string[] | undefined): boolean {

@@ -31,18 +31,23 @@ const byField = (name: string): TraceRequest => ({
   origin: { kind: 'field', path: ['value', name] },
   originTopic: 'payments',
 });
+const byId = (originTopic: string): TraceRequest => ({ ...byField('id'), originTopic });
 const byCorrelation: TraceRequest = { ...byKey('orders'), origin: { kind: 'header', name: 'correlationId' } };
 
 /** These apply to a trace of order 13, whether it starts at a key or at a field. */
 const orderExamples: readonly (readonly [Outcome, Message])[] = [
-  ['step', { topic: 'orders.dlq', key: '13', value: { id: 13 } }],
-  ['step', { topic: 'order-shipped', key: '13', value: { id: 'e7', orderNumber: 'A-99' } }],
+  ['marked', { topic: 'orders.dlq', key: '13', value: { id: 13 } }],
+  ['marked', { topic: 'order-shipped', key: '13', value: { id: 'e7', orderNumber: 'A-99' } }],
   ['step', { topic: 'payments', key: '77', value: { id: 77, orderId: 13 } }],
   ['step', { topic: 'payments', key: '13', value: { id: 13, order: { id: 13 } } }],
   ['step', { topic: 'refunds', key: '13', value: { previous: { orderId: 9 }, orderId: 13 } }],
   ['step', { topic: 'shipments', value: { orderIds: [12, 13] } }],
   ['step', { topic: 'shipments', value: { order_ids: ['13'] } }],
   ['step', { topic: 'mails', key: '13', headers: { 'X-Order-Id': '13' } }],
+  ['step', { topic: 'invoices', key: '4', value: { id: 4, order: 13 } }],
+  ['step', { topic: 'invoices', value: { orderNumber: 13 } }],
+  ['marked', { topic: 'payments', value: { transactionId: 13 } }],
+  ['omitted', { topic: 'statistics', value: { orders: 13 } }],
   ['step', { topic: 'mails', headers: { correlationId: '13' } }],
   ['marked', { topic: 'customers', key: '13', value: { id: 13, name: 'Ann' } }],
   ['marked', { topic: 'shop.customers', key: 'ann', value: { id: 13 } }],
@@ -62,7 +67,23 @@ const examples: readonly (readonly [TraceRequest, Outcome, Message])[] = [
   ...[byKey('shop.orders'), byField('orderId')].flatMap((request) =>
     orderExamples.map((example) => [request, ...example] as const),
   ),
-  [byKey('order-created'), 'step', { topic: 'order-paid', key: '13' }],
+  [byKey('order-created'), 'step', { topic: 'order-created', key: '13' }],
+  [byKey('order-created'), 'marked', { topic: 'order-paid', key: '13' }],
+  [byKey('orders'), 'marked', { topic: 'orders', key: '7', value: { id: 13 } }],
+  [byKey('purchase-orders'), 'step', { topic: 'payments', value: { purchaseOrderId: 13 } }],
+  [byId('orders'), 'step', { topic: 'orders', key: '7', value: { id: 13 } }],
+  [byId('orders'), 'marked', { topic: 'orders', key: '13', value: { id: 6, customerId: 13 } }],
+  [byId('orders'), 'marked', { topic: 'orders', key: '{"id":13}', value: { id: 6 } }],
+  [
+    byId('order-service.orders'),
+    'marked',
+    { topic: 'order-service.customers', key: '13', value: { id: 13 } },
+  ],
+  [byId('order-service.orders'), 'step', { topic: 'order-service.payments', value: { orderId: 13 } }],
+  [byId('order-service.payments'), 'marked', { topic: 'order-service.mails', value: { orderId: 13 } }],
+  [byId('order-service.payments'), 'step', { topic: 'order-service.mails', value: { paymentId: 13 } }],
+  [byKey('orders', 'ORD-20931'), 'step', { topic: 'customers', value: { note: 'ORD-20931' } }],
+  [byField('price'), 'step', { topic: 'offers', value: { price: 13 } }],
   [byKey('order-created'), 'marked', { topic: 'customer-created', key: '13' }],
   [byKey('shop.order.event.created.v1'), 'omitted', { topic: 'payments', key: '13', value: { orderId: 9 } }],
   [byKey('order-events'), 'marked', { topic: 'customer-events', key: '13' }],
@@ -104,6 +125,19 @@ describe('a trace of a number that several entities share', () => {
     );
   });
 
+  for (const origin of ['orders', 'customer-service.orders'])
+    it(`marks the messages of order 13 if the key of ${origin} is customer 13`, () => {
+      const steps = trace(byKey(origin), [
+        { topic: 'payments', value: { orderId: 13 } },
+        { topic: origin, key: '13', value: { id: 99, customerId: 13 } },
+        { topic: origin, key: '2', value: { id: 13, customerId: 2 } },
+      ]);
+      assert.deepEqual(
+        steps.map(({ isPossiblyUnrelated }) => isPossiblyUnrelated),
+        [true, false, true],
+      );
+    });
+
   for (const value of [{ id: 13 }, { id: 'e7', orderId: 13 }, { id: 'e7', data: { id: 13 } }, { amount: 5 }])
     it(`omits the payment of another order if the origin is ${JSON.stringify(value)}`, () => {
       const steps = trace(byKey('orders'), [
@@ -132,7 +166,7 @@ describe('a trace of a number that several entities share', () => {
       const { count, gaps } = await select(byField('orderId'), [
         ...repeat({ topic: 'clicks', key: '13' }),
         ...repeat({ topic: 'payments', key: '13', value: { orderId: 99 } }),
-        ...repeat({ topic: 'orders', key: '13' }),
+        ...repeat({ topic: 'orders', value: { orderId: 13 } }),
         { topic: 'shipments', key: '13' },
       ]);
       assert.deepEqual(['clicks', 'payments', 'orders', 'shipments'].map(count), [100, 100, 150, 1]);
@@ -151,7 +185,7 @@ describe('a trace of a number that several entities share', () => {
   });
 
   it('measures the delays without the marked steps', () => {
-    const topics = ['customers', 'orders', 'customers', 'order-paid'];
+    const topics = ['customers', 'orders', 'customers', 'orders'];
     const steps = trace(
       byKey('orders'),
       topics.map((topic, index) => ({ topic, key: '13', timestamp: index * 10 })),
