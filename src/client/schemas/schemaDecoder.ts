@@ -7,12 +7,14 @@
  *
  * Decoding never throws. If it fails, the result contains the reason.
  */
+
 import { errorMessage } from '../../base/errors.ts';
 import { asBuffer, decodeUtf8 } from '../../formats/messages/bytes.ts';
 import { isErrorHeader } from '../../formats/messages/deadLetters/deadLetter.ts';
 import type { DecodedPayload } from '../../formats/messages/decoded.ts';
 import type { ReceivedRecord } from '../../formats/messages/message.ts';
 import { isDeadLetterName, isRetryName } from '../../formats/naming/derivedTopics.ts';
+import { withoutNamespace } from '../../formats/schema/avro/types.ts';
 import { parseJson, printJson } from '../../formats/schema/exactJson.ts';
 import type { SchemaOrigin } from '../../formats/schema/origin.ts';
 import { type Schema, SchemaError, type SchemaSource } from '../../formats/schema/schema.ts';
@@ -252,8 +254,10 @@ function isSameType({ body }: DecodeAttempt, chosen: SchemaLookup, { message }: 
   return chosenNames.some((name) => writerNames.includes(name));
 }
 
-function listNames({ name = '', aliases = [] }: Schema): readonly string[] {
-  return [name, ...aliases];
+/** Avro's schema resolution ignores the namespace of a type. */
+function listNames({ kind, name = '', aliases = [] }: Schema): readonly string[] {
+  const names = [name, ...aliases];
+  return kind === 'AVRO' ? names.map(withoutNamespace) : names;
 }
 
 function tryDecode(

@@ -184,6 +184,17 @@ describe("the writer's schema", () => {
     }
   });
 
+  it('treats an Avro record in another namespace as a version of the same type', async () => {
+    const layout = { numbers: ['grams', 'cents'], symbols: ['SENT'], position: 0 };
+    const base = { kind: 'AVRO', subject: 'orders-value', version: 1, references: [] } as const;
+    const writer = { ...base, id: 11, text: writeSchema('AVRO', 'Parcel', layout) };
+    const text = writeSchema('AVRO', 'archive.Parcel', { ...layout, numbers: ['cents', 'grams'] });
+    const data = { state: 'SENT', grams: 5, cents: 900 };
+    const stored = record(0, { value: encode(writer, data) });
+    const own = { file: save({ ...base, id: 12, text }) };
+    assert.deepEqual(await read(new MemoryRegistry([writer]), { own }, stored), data);
+  });
+
   describe('and an entry of another type', () => {
     const layout = { numbers: ['grams'], symbols: ['SENT'], position: 0 };
     const base = { kind: 'AVRO', subject: '', version: 1, references: [] } as const;
