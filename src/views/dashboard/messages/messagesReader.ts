@@ -363,7 +363,7 @@ export class MessagesReader {
   }
 }
 
-/** Returns true if the query has a time range and the record's timestamp is outside it. */
+/** Timestamps can be out of order, so the offsets of a query can contain records outside its times. */
 export function isOutsideTimeRange({ timestamp }: StoredRecord, { from }: MessagesQuery): boolean {
-  return from.kind === 'time' && from.until !== null && !(timestamp >= from.at && timestamp < from.until);
+  return from.kind === 'time' && (timestamp < from.at || timestamp >= (from.until ?? Infinity));
 }

@@ -266,6 +266,15 @@ describe('MessagesSession', () => {
     assert.equal(cluster.readings.size, 0);
   });
 
+  it('omits older messages that follow the start time, but shows those that arrive later', async () => {
+    await cluster.add([5_000, 9_000, 6_000, 9_500].map((timestamp, offset) => record(offset, { timestamp })));
+    await read({ kind: 'time', at: 8_000, until: null }, [0]);
+    assert.deepEqual(rows().toSorted(), [1, 3]);
+    await cluster.add([record(4, { timestamp: 7_000 })]);
+    await settle();
+    assert.deepEqual(rows().toSorted(), [1, 3, 4]);
+  });
+
   describe('with transactions', () => {
     const pending: Transaction = { outcome: 'open' };
 
