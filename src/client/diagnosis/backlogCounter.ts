@@ -79,12 +79,12 @@ export class BacklogCounter {
     this.#service = service;
   }
 
-  /** Counts up to `lastStable`, from what has been read. */
-  count(backlog: Backlog, lastStable: number): MessageCount {
+  /** Counts up to `end`, from what has been read. */
+  count(backlog: Backlog, end: number): MessageCount {
     const sample = this.#samples.get(toKey(backlog));
-    if (sample === undefined || sample.until > lastStable)
-      return { count: Math.max(0, lastStable - backlog.from), isApproximate: lastStable > backlog.from };
-    const unread = lastStable - sample.until;
+    if (sample === undefined || sample.until > end)
+      return { count: Math.max(0, end - backlog.from), isApproximate: end > backlog.from };
+    const unread = end - sample.until;
     return { count: sample.count + unread, first: sample.first, isApproximate: unread > 0 };
   }
 

@@ -184,7 +184,8 @@ export class ProgressReader {
       return backlogs.flatMap(({ from, ...partition }) => {
         const range = getRange(partition);
         if (range === undefined) return [];
-        const { count, isApproximate } = this.#counter.count({ ...partition, from }, range.lastStable);
+        // The offsets behind an open transaction are not read, so they make the count approximate.
+        const { count, isApproximate } = this.#counter.count({ ...partition, from }, range.end);
         return { ...partition, count, isApproximate };
       });
     });

@@ -96,6 +96,8 @@ export interface ProgressSource extends Pick<ClusterState, 'now' | 'openTransact
   countPartitions(topic: string): number;
   /** Counts from `offset` to the last stable offset. */
   countMessages(partition: TopicPartition, offset: number): MessageCount;
+  /** Counts the messages from `offset` that wait behind an open transaction. Only an Eddy cluster can. */
+  countBlocked?(partition: TopicPartition, offset: number): MessageCount | undefined;
 }
 
 export interface ClusterState {

@@ -112,7 +112,12 @@ async function promptForName(
   if (loaded === undefined) return { kind: 'cancel' };
   const [{ topics }, ranges, counts] = loaded;
   const existingTopics = new Set(topics.map(({ name }) => name));
-  const messageCount = sumMessages(addMessageCounts(ranges, counts));
+  // The copy ends at an open transaction, but the counts include the messages behind it.
+  const messageCount = sumMessages(
+    addMessageCounts(ranges, counts).map(({ low, high, ...counted }) =>
+      counted.count > high - low ? upperBound(high - low) : counted,
+    ),
+  );
   return await promptText(
     {
       prompt: l10n.t(

@@ -1,6 +1,7 @@
 /** The `wait` and `groups` commands with a real consumer. */
 import assert from 'node:assert/strict';
 import kafkajs, { type PartitionAssigner } from 'kafkajs';
+import { ProgressReader } from '../../../src/client/diagnosis/progressReader.ts';
 import { isEddy } from '../cluster.ts';
 import { connectConsumer, connectProducer, createTopic } from '../kafkajs/clients.ts';
 import { startMember } from '../kafkajs/startMember.ts';
@@ -51,6 +52,26 @@ describe('the progress of a group on the command line', () => {
     assert.deepEqual(await run(['wait', groupId, '--caught-up']), silentSuccess);
     const { lag, waiting, position, status, note } = await readRow(groupId);
     assert.deepEqual([lag, waiting, position, status, note], [1, 0, isEddy() ? 9 : null, 'caught-up', null]);
+  });
+
+  it('counts the messages that wait behind an open transaction', async () => {
+    const [topic, groupId] = [await createTopic(clean), unique('billing')];
+    const client = openClient(clean);
+    const producer = await connectProducer(clean, { transactionalId: unique('shop'), idempotent: true });
+    const transaction = await eventually('a transaction', async () => {
+      const started = await producer.transaction();
+      await started.send({ topic, messages: [{ value: 'open' }] });
+      return started;
+    });
+    await client.produce(Array.from({ length: 25 }, () => ({ topic, value: bytes('a') })));
+    await client.admin.alterGroupOffsets(groupId, [{ topic, partition: 0, offset: 0 }]);
+    const { waiting, approximate } = await readRow(groupId);
+    assert.deepEqual([waiting, approximate], [25, !isEddy()]);
+    const [counted] = await new ProgressReader(client).countMessages(await client.offsets([topic]));
+    assert.equal(counted?.count, isEddy() ? 25 : 26);
+
+    await transaction.commit();
+    await eventually('the commit', async () => (await readRow(groupId)).waiting === 26 || undefined);
   });
 
   it('is caught up for a latest consumer with nothing to read, if the cluster reports its start', async () => {

@@ -56,8 +56,10 @@ export interface Measurement extends Deliveries {
   /** Undefined if the partition has no leader. */
   readonly range: PartitionRange | undefined;
   readonly from: number | undefined;
-  /** Undefined if the number is unknown. */
+  /** The messages that the consumer can read. Undefined if the number is unknown. */
   readonly waiting: MessageCount | undefined;
+  /** The messages behind an open transaction. They are lag, but no evidence against the consumer. */
+  readonly blocked?: MessageCount | undefined;
   /** The waiting messages that precede `position`. Undefined if the number is unknown. */
   readonly countBeforePosition?: number | undefined;
   /** The waiting messages that the consumer has received. */
@@ -95,7 +97,8 @@ export function measurePartition(view: PartitionView, members: MemberIndex): Mea
   advanceWait(view, from, waiting, (since) => measurePause(view, members, redeliveries, since));
   const countBeforePosition = countBefore(source, history, waiting, deliveries.position);
   const receivedCount = history.wait?.receivedAt === undefined ? 0 : (countBeforePosition ?? 0);
-  return { range, from, waiting, countBeforePosition, receivedCount, redeliveries, ...deliveries };
+  const blocked = from === undefined ? undefined : countBlocked(view, range, from, deliveries);
+  return { range, from, waiting, blocked, countBeforePosition, receivedCount, redeliveries, ...deliveries };
 }
 
 /** A handover repeats the whole backlog. Once the new owner makes progress, only a seek is a retry. */
@@ -149,6 +152,19 @@ function countWaiting(
   return unstableCount === 0
     ? stable
     : { ...stable, count: stable.count + unstableCount, isApproximate: true };
+}
+
+function countBlocked(
+  { source, history, reportedLag }: PartitionView,
+  { end, lastStable }: PartitionRange,
+  from: number,
+  { position = 0 }: Deliveries,
+): MessageCount | undefined {
+  const isCountedAsWaiting = reportedLag !== undefined || Math.max(from, position) > lastStable;
+  if (isCountedAsWaiting || lastStable >= end) return undefined;
+  // The first offset belongs to the open transaction.
+  const estimate = end - lastStable - 1;
+  return source.countBlocked?.(history, from) ?? { count: estimate, isApproximate: estimate > 0 };
 }
 
 function advanceWait(

@@ -13,7 +13,7 @@ const advancingFactTypes: ReadonlySet<ProgressFact['type'] | undefined> = new Se
 
 export function toPartitionProgress(
   { source, history, owner, pace }: PartitionView,
-  { range, waiting, position, countBeforePosition, from, redeliveries }: Measurement,
+  { range, waiting, blocked, position, countBeforePosition, from, redeliveries }: Measurement,
   verdict: Verdict,
 ): PartitionProgress {
   const isWorking =
@@ -25,8 +25,8 @@ export function toPartitionProgress(
     status: verdict.status,
     isFine: verdict.isFine,
     fact: verdict.fact,
-    waiting: waiting?.count,
-    isApproximate: waiting?.isApproximate ?? false,
+    waiting: waiting && waiting.count + (blocked?.count ?? 0),
+    isApproximate: waiting !== undefined && (waiting.isApproximate || blocked?.isApproximate === true),
     oldestAgeMs: timestamp < 0 ? undefined : Math.max(0, source.now - timestamp),
     position,
     received: verdict.status === 'stopped' ? undefined : countBeforePosition,

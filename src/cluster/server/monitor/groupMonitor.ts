@@ -192,8 +192,9 @@ export class GroupMonitor {
       .flatMap((partition) => {
         const leader = inspector.findLeader(partition);
         if (leader === undefined) return [];
-        const { count, isApproximate } = this.#counter.count(leader, 0);
-        const counted = { ...partition, count, isApproximate };
+        const [stable, blocked] = [this.#counter.count(leader, 0), this.#counter.countBlocked(leader, 0)];
+        const count = stable.count + blocked.count;
+        const counted = { ...partition, count, isApproximate: stable.isApproximate || blocked.isApproximate };
         if (count > 0 || leader.log.logStartOffset === 0) return counted;
         const removal = { cause: leader.log.removalCause, hasSeedFiles: this.#host.hasSeedFiles };
         return { ...counted, removal };

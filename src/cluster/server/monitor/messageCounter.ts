@@ -16,6 +16,7 @@ import {
   readBaseTimestamp,
   readLastOffset,
   readMaxTimestamp,
+  readProducerId,
   readRecordCount,
 } from '../../../formats/protocol/recordBatch.ts';
 import { decodeRecords, type RecordFilter } from '../../../formats/protocol/records.ts';
@@ -61,6 +62,8 @@ const maxFirstMessages = 32;
 const maxDecodedBytes = 2 * 1024 * 1024;
 /** Allows about a million batches in memory per turn. */
 const headerCostBytes = 8;
+/** Allows about 2,000 batches in memory per count. */
+const maxBlockedScanBytes = 256 * 1024;
 /** The pause between the steps of a long scan, which lets the brokers run. */
 const stepPauseMs = 5;
 /** The longest wait for exact counts. Clients wait 30 s for a control response. */
@@ -110,6 +113,35 @@ export class MessageCounter {
       this.#unfinished.set(partition, Math.min(from, this.#unfinished.get(partition) ?? from));
     }
     return { count, first, isApproximate };
+  }
+
+  /**
+   * Counts the messages from `offset` that wait behind an open transaction, without those of open
+   * transactions. The result cannot be cached, so a long range is estimated from its offsets.
+   */
+  countBlocked({ log, lastStableOffset, highWatermark }: Partition, offset: number): MessageCount {
+    const from = Math.max(offset, lastStableOffset, log.logStartOffset);
+    if (from >= highWatermark) return { count: 0, isApproximate: false };
+    const openSince = new Map(
+      log.producers
+        .activeProducers()
+        .map((producer) => [producer.producerId, producer.currentTransactionFirstOffset]),
+    );
+    const budget = new ScanBudget(maxBlockedScanBytes);
+    let count = 0;
+    let next = from;
+    while (next < highWatermark && !budget.isSpent) {
+      const batch = budget.readBatch(log, next, highWatermark);
+      if (batch === undefined) return { count, isApproximate: false };
+      const start = readBaseOffset(batch, 0);
+      const firstOpenOffset = openSince.get(readProducerId(batch, 0)) ?? -1;
+      const isOpen = firstOpenOffset >= 0 && start >= firstOpenOffset;
+      if (!isOpen && isMessageBatch(log, batch, 0))
+        count += readRecordCount(batch, 0) - Math.max(0, next - start);
+      next = readLastOffset(batch, 0) + 1;
+    }
+    const unreadCount = Math.max(0, highWatermark - next);
+    return { count: count + unreadCount, isApproximate: unreadCount > 0 };
   }
 
   /** Runs `read`. If its counts exceed the budget, waits for their scans and runs it again. */

@@ -68,6 +68,10 @@ export function readProgressSource(
       const leader = findLeader(partition);
       return leader === undefined ? { count: 0, isApproximate: true } : counter.count(leader, offset);
     },
+    countBlocked(partition, offset) {
+      const leader = findLeader(partition);
+      return leader && counter.countBlocked(leader, offset);
+    },
   };
 }
 

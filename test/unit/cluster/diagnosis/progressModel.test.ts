@@ -93,6 +93,9 @@ describe('ProgressModel', () => {
     assert.equal(summarizeAfter(scenario, 9), 'reading ✓ 0');
     const note = 'orders-0: Waits for the transaction of tx, which has been open since 60 s.';
     assert.equal(summarizeAfter(scenario, 1), `waiting-for-transaction 0 ${note}`);
+    // The consumer cannot read the messages behind the transaction, so they do not make it late.
+    cluster.ranges.set('orders-0', { start: 0, end: 44, lastStable: 3 });
+    assert.match(summarizeAfter(scenario, 120), /^waiting-for-transaction ~?40 /);
   });
 
   it('reports a killed consumer before its session expires', () => {

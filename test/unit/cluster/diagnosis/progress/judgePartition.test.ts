@@ -199,7 +199,7 @@ describe('The lag of a partition', () => {
   it('includes an open transaction for a read_uncommitted consumer', () => {
     const scenario = start(6).commit(1);
     setRange(scenario, 0, 6, 2);
-    assert.partialDeepStrictEqual(readPartition(scenario.fetch(1)), { waiting: 1, isApproximate: false });
+    assert.partialDeepStrictEqual(readPartition(scenario.fetch(1)), { waiting: 4, isApproximate: true });
     assert.partialDeepStrictEqual(readPartition(scenario.fetch(6)), { waiting: 5, isApproximate: true });
     assert.equal(readPartition(scenario.commit(4)).waiting, 2);
     assert.equal(jump(scenario.commit(6), 20), 'reading ✓ 0');
@@ -238,7 +238,7 @@ describe('The wait of a group', () => {
   it('starts again with each open transaction, and names the oldest one of the partition', () => {
     const scenario = start(0).commit(0);
     setRange(scenario, 0, 2, 0);
-    assert.match(jump(scenario, 10), /^waiting-for-transaction 0 .*since 0 s or longer/);
+    assert.match(jump(scenario, 10), /^waiting-for-transaction 1 .*since 0 s or longer/);
     setRange(scenario, 0, 2, 1);
     assert.equal(jump(scenario, 9), 'reading ✓ 0');
     const other = { ...orders, partition: 1 };
