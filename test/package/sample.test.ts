@@ -50,6 +50,13 @@ describe('the sample of a topic', () => {
     folder.remove();
   });
 
+  it('is not printed for a misspelt topic', async () => {
+    const { code, stdout, stderr } = await eddy(['sample', 'ordres']);
+    assert.deepEqual([code, stdout], [2, '']);
+    assert.match(stderr, /does not use the topic ordres\. Did you mean orders\?/);
+    assert.equal((await eddy(['sample', 'unrelated'])).stdout, '{"value":{}}\n');
+  });
+
   it('is a line that publish accepts, and never becomes the model', async () => {
     const { stdout, stderr } = await eddy(['sample', 'orders']);
     const { key, value } = JSON.parse(stdout);

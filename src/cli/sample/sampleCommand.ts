@@ -74,7 +74,8 @@ async function printSample(
   if (values.list) {
     const types = listMessageTypes(found, shape);
     if (types.length === 0) {
-      printError(`no message types were found for ${topic}`);
+      const suggestion = found.similarTopic === undefined ? '' : `. Did you mean ${found.similarTopic}?`;
+      printError(`no message types were found for ${topic}${suggestion}`);
       suggestCluster(values);
     }
     for (const note of found.searchNotes ?? [])
@@ -88,6 +89,9 @@ async function printSample(
     values.type,
     '--type',
   );
+  const isUnknown = text.value === '{}' && location === undefined && shape === undefined;
+  if (isUnknown && found.similarTopic !== undefined)
+    throw new UsageError(`the code does not use the topic ${topic}. Did you mean ${found.similarTopic}?`);
   printError(
     location === undefined
       ? source

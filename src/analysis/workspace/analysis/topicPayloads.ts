@@ -1,5 +1,6 @@
 /** Selects the uses of a topic whose message types are read, and collects those types. */
 
+import { findSimilarName } from '../../../base/findSimilarName.ts';
 import { isTestPath } from '../../../base/projectPaths.ts';
 import type {
   CodeLocation,
@@ -26,6 +27,9 @@ export async function collectPayloads(
   preferred: CodeLocation | undefined,
   read: PayloadReader,
 ): Promise<TopicPayloads> {
+  const names = [...new Set(uses.map(({ name }) => name))];
+  const similarTopic = names.includes(topic) ? undefined : findSimilarName(topic, names)?.name;
+  if (similarTopic !== undefined) return { payloads: [], useCount: 0, unreadCount: 0, similarTopic };
   const sites = new Map<string, TopicSite>();
   for (const { name, role, path, line } of uses)
     if (name === topic && role !== undefined)

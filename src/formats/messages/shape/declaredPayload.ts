@@ -143,6 +143,8 @@ export interface TopicPayloads {
   readonly useCount: number;
   /** The number of those places that were not examined because of a limit. */
   readonly unreadCount: number;
+  /** A topic in the code with almost the same name. It is set only if the code does not use this one. */
+  readonly similarTopic?: string;
   readonly serializers?: ConfiguredSerializers | undefined;
   readonly saved?: readonly SavedMessage[] | undefined;
   /** Notes on the topic's PRODUCER blocks that are not in `saved`, and on files that were not analyzed. */

@@ -1,7 +1,9 @@
 /** Reads `if`, `switch` and `match` statements in TypeScript and Python as one list of branches. */
+
 import { findChild, textAt } from '../../code/syntax/nodes.ts';
 import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { handlesMessage, type TypeBranch } from './branchTypes.ts';
+import type { Dialect } from './dialect.ts';
 import { isConjunction, listChildren, readAlternatives, readItems, unwrap } from './expressions.ts';
 
 /** A test whether the subject equals one of the values. */
@@ -27,9 +29,21 @@ export function readBranches(node: SyntaxNode): readonly Branch[] | undefined {
 
 /** Returns true if the statements end with a jump out of the code that handles the message. */
 export function endsWithExit(body: readonly SyntaxNode[]): boolean {
-  const last = body.at(-1);
-  if (last?.type === 'block' || last?.type === 'statement_block') return endsWithExit(listChildren(last));
-  return /^(?:return|continue|throw|raise)_statement$/.test(last?.type ?? '');
+  return /^(?:return|continue|throw|raise)_statement$/.test(findLastStatement(body)?.type ?? '');
+}
+
+/**
+ * Returns true if the branch of a helper returns a substitute for a missing value, so that its caller
+ * continues. A substitute is a number, or any other value if the helper otherwise returns the tested value.
+ */
+export function returnsDefault({ condition, body }: Branch, helper: SyntaxNode, dialect: Dialect): boolean {
+  const absent = condition && readAbsenceTest(condition);
+  const substitute = readReturnedValue(body);
+  if (!absent || !substitute || /^(?:null|undefined|None|[Ff]alse)$/.test(substitute.text)) return false;
+  if (typeof dialect.readConstant(substitute) === 'number') return true;
+  const result = readReturnedValue(helper.fields('body'));
+  if (result === undefined) return false;
+  return [result, ...result.descendants([absent.type])].some(({ text }) => text === absent.text);
 }
 
 /** Returns undefined if the branch does not show that the listener handles the compared values. */
@@ -45,6 +59,18 @@ export function readAbsenceTest(condition: SyntaxNode): SyntaxNode | undefined {
   const test = unwrap(condition);
   if (test.type === 'not_operator' || textAt(test, 'operator') === '!') return test.field('argument');
   return /(?: is None|[^!=]===? ?(?:null|undefined))$/.test(test.text) ? test.named[0] : undefined;
+}
+
+/** Returns the value of the `return` with which the statements end. */
+function readReturnedValue(body: readonly SyntaxNode[]): SyntaxNode | undefined {
+  const last = findLastStatement(body);
+  return last?.type === 'return_statement' ? listChildren(last)[0] : undefined;
+}
+
+function findLastStatement(body: readonly SyntaxNode[]): SyntaxNode | undefined {
+  const last = body.at(-1);
+  const isBlock = last?.type === 'block' || last?.type === 'statement_block';
+  return isBlock ? findLastStatement(listChildren(last)) : last;
 }
 
 function readIfBranch(clause: SyntaxNode): Branch {

@@ -4,7 +4,14 @@
  */
 import { findAncestor, textAt } from '../../code/syntax/nodes.ts';
 import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
-import { type Branch, classifyBranch, endsWithExit, readAbsenceTest, readBranches } from './branches.ts';
+import {
+  type Branch,
+  classifyBranch,
+  endsWithExit,
+  readAbsenceTest,
+  readBranches,
+  returnsDefault,
+} from './branches.ts';
 import { handlesMessage, isTypeField } from './branchTypes.ts';
 import { type Dialect, getInitializer } from './dialect.ts';
 import {
@@ -113,7 +120,9 @@ export class MessageFlow {
         continue;
       }
       if (condition === undefined) return this.#visitAll(body, scope);
-      this.#visitCondition(condition, endsWithExit(body), scope);
+      const helper = scope.calls.length > 1 ? scope.calls.at(-1)?.callable : undefined;
+      const hasDefault = helper !== undefined && returnsDefault(branch, helper, this.#dialect);
+      this.#visitCondition(condition, endsWithExit(body) && !hasDefault, scope);
       const inner = this.#enterBranch(branch, branches, scope);
       const site = this.#dialect.sources.locate(condition);
       this.findings.unknownGuards.check(condition, site, scope.discriminators[0]?.values);

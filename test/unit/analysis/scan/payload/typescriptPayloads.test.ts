@@ -232,6 +232,21 @@ describe('payloads in TypeScript', () => {
       ]);
     });
 
+    for (const [helper, mark] of [
+      ['if (raw === undefined) return 0; const count = countItems(raw); return count;', '?'],
+      ["if (!raw) return 'web'; return raw.toString();", '?'],
+      ['if (!raw) return null; return raw.toString();', ''],
+      ["if (!raw) throw new Error('missing'); return raw.toString();", ''],
+      ["if (!raw) return 'skipped'; save(); return 'done';", ''],
+    ])
+      it(`${mark ? 'does not require' : 'requires'} a header after: ${helper}`, async () => {
+        const read = `function read(headers) { const raw = headers['source']; ${helper} }`;
+        assert.deepEqual(
+          await describePayloads(consume(`read(message.headers); ${parsed} as Order;`, read)),
+          [`${order} header source${mark}: string`],
+        );
+      });
+
     it('separates two consumers in one file', async () => {
       const start = (
         topic: string,
