@@ -54,6 +54,17 @@ describe('the cluster that a command selects', () => {
     assert.equal((await eddy('read', 'selected')).stderr, '');
   });
 
+  it('is a temporary one for run, which names the option for the running one', async () => {
+    writeFileSync(join(folder, 'note.kafka'), 'PRODUCER\ntopic: selected\nhello\n');
+    const { stderr } = await eddy('run', 'note.kafka');
+    assert.match(stderr, /uses a temporary cluster/);
+    assert.ok(stderr.includes(`running cluster, add --bootstrap-servers ${servers}\n`), stderr);
+    assert.doesNotMatch(
+      (await eddy('run', 'note.kafka', '--bootstrap-servers', servers)).stderr,
+      /temporary/,
+    );
+  });
+
   it('is not changed with --read-only or EDDY_READ_ONLY', async () => {
     writeFileSync(join(folder, 'message.txt'), 'hello\n');
     const published = await eddy('publish', 'typo', 'message.txt', '--read-only');

@@ -33,6 +33,7 @@ import {
 import { parseSendChoices, printSendWarning, sendOptions } from '../common/sendOptions.ts';
 import { startRunCluster } from '../launch/runCluster.ts';
 import { startOptions } from '../launch/startOptions.ts';
+import { describeTemporaryCluster } from './describeTemporaryCluster.ts';
 import { readInputs } from './runInputs.ts';
 
 const options = {
@@ -70,7 +71,9 @@ async function run(args: readonly string[]): Promise<number> {
   const isInherited = !isExternal && startOption === undefined && Boolean(process.env[serversVariable]);
   const name = values.env ?? (isExternal ? undefined : 'embedded');
   const inputs = await readInputs(positionals, name, values.var ?? []);
-  const embedded = isExternal || isInherited ? undefined : await startRunCluster(values);
+  const isTemporary = !isExternal && !isInherited;
+  if (isTemporary) printError(await describeTemporaryCluster(startOption !== undefined));
+  const embedded = isTemporary ? await startRunCluster(values) : undefined;
   try {
     if (embedded !== undefined) {
       const registryLine = embedded.registryUrl === undefined ? '' : `registry ${embedded.registryUrl}\n`;
