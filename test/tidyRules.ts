@@ -82,7 +82,13 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'formats/schema',
   ],
   'services/admin': ['client', 'cluster/diagnosis', 'formats/naming', 'formats/protocol'],
-  'services/outcomes': ['services/clusters', 'services/project', 'client', 'cluster/diagnosis'],
+  'services/outcomes': [
+    'services/clusters',
+    'services/project',
+    'client',
+    'cluster/diagnosis',
+    'formats/naming',
+  ],
   'services/clusters': [
     'services/admin',
     'services/project',
@@ -250,6 +256,7 @@ const sharedTexts = [
   'src/cluster/diagnosis/history/describeOutcome.ts',
   'src/cluster/diagnosis/history/describeReader.ts',
   'src/cluster/diagnosis/history/judgeOutcome.ts',
+  'src/services/outcomes/describeMessageProgress.ts',
   'src/views/dashboard/groups/describeRejoinWait.ts',
   'src/views/dashboard/groups/isIdle.ts',
   'src/views/dashboard/progress/summarizeSend.ts',

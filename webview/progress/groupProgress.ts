@@ -6,6 +6,7 @@ import { describeNoReaders } from '../../src/base/completeness.ts';
 import { describeInference } from '../../src/cluster/diagnosis/history/describeDelivery.ts';
 import { describeOutcome } from '../../src/cluster/diagnosis/history/describeOutcome.ts';
 import { getSeverity } from '../../src/cluster/diagnosis/history/judgeOutcome.ts';
+import { describeMessageProgress } from '../../src/services/outcomes/describeMessageProgress.ts';
 import type {
   MessageProgress,
   PublishResult,
@@ -22,7 +23,7 @@ import { post } from '../page/host.ts';
 import { clusterLifetime } from '../page/lifetime.ts';
 import { cluster } from '../state/state.ts';
 import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
-import { describeCommitTime, describeProgress, describeSkip } from './describeProgress.ts';
+import { describeCommitTime, describeSkip } from './describeProgress.ts';
 import { findSendProgress, progress, requestedCopy } from './progressState.ts';
 
 /** The groups that share one line. The first one represents them. */
@@ -161,7 +162,12 @@ function renderRow(
   numbers: NumberFormatter,
 ): TemplateResult {
   const [group] = row;
-  const { text, note } = describeProgress(group, copies === 1, numbers);
+  const { text, note } = describeMessageProgress(
+    group,
+    copies === 1,
+    (seconds) => numbers.seconds(seconds),
+    l10n,
+  );
   const skip = findSkip(id, group.groupId);
   const slowestMs = Math.max(...row.map(({ elapsedMs }) => elapsedMs));
   return html`<div class="group-row">

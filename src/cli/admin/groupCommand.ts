@@ -19,6 +19,7 @@ import { confirm } from '../common/confirm.ts';
 import { parseFormat } from '../common/formats.ts';
 import { getTerminal, printError, type TerminalInfo } from '../common/output.ts';
 import { readDeadLetterNotes } from '../common/readDeadLetterNotes.ts';
+import { describeMissingGroup, suggestGroup } from '../common/suggestGroup.ts';
 import { formatTable } from '../common/table.ts';
 import { joinNegativeValues, parsePartitions } from '../read/readArguments.ts';
 import {
@@ -143,8 +144,10 @@ async function resetOffsets(service: ClusterService, request: GroupRequest): Pro
   const { rows } = plan;
   if (plan.uncommitted.length > 0)
     printPreview(`Partitions without a committed offset are not shifted: ${plan.uncommitted.join(', ')}.\n`);
-  if (detail.state === 'Dead')
-    printPreview(`The group ${escapeUnprintable(group)} does not exist. The reset creates it.\n`);
+  if (detail.state === 'Dead') {
+    const note = `The group ${group} does not exist. The reset creates it.${await suggestGroup(service, group)}`;
+    printPreview(`${escapeUnprintable(note)}\n`);
+  }
   if (target.kind === 'time')
     printPreview(`Start at the first message since ${englishFormatter.zonedDateTime(target.timestamp)}.\n`);
   if (info === allTopics) previewTopics(plan);
@@ -255,8 +258,8 @@ async function deleteGroup(service: ClusterService, request: GroupRequest): Prom
 
 async function requireGroup(service: ClusterService, group: string): Promise<GroupDetail> {
   const detail = await service.describeGroup(group);
-  if (detail.state === 'Dead') throw new UsageError(`consumer group not found: ${group}`);
-  return detail;
+  if (detail.state !== 'Dead') return detail;
+  throw new UsageError(await describeMissingGroup(service, group));
 }
 
 function formatMembers(group: GroupDetail, terminal: TerminalInfo | undefined): string {

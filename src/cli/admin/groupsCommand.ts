@@ -10,6 +10,7 @@ import { parseFormat } from '../common/formats.ts';
 import { getTerminal, printError, writeStyled } from '../common/output.ts';
 import { printGroupListNote } from '../common/printListNote.ts';
 import { readDeadLetterNotes } from '../common/readDeadLetterNotes.ts';
+import { describeMissingGroup } from '../common/suggestGroup.ts';
 import { formatTable } from '../common/table.ts';
 import {
   addOtherEnds,
@@ -59,10 +60,8 @@ export async function groupsCommand(args: readonly string[]): Promise<number> {
 async function explainUnlistedGroup(service: ClusterService, name: string): Promise<string> {
   const error = await service.describeGroup(name).then(() => undefined, toKafkaError);
   if (error?.name === 'GROUP_AUTHORIZATION_FAILED') return error.message;
-  const text = `consumer group not found: ${name}`;
-  return service.isGroupListPartial
-    ? `${text}. It may exist, because a broker did not list its groups. Try again`
-    : text;
+  if (!service.isGroupListPartial) return await describeMissingGroup(service, name);
+  return `consumer group not found: ${name}. It may exist, because a broker did not list its groups. Try again`;
 }
 
 /** Returns a warning for each committed offset beyond the log end. The lag of such a partition is unknown. */

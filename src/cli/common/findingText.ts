@@ -41,12 +41,16 @@ export async function locateFindings(
 }
 
 /** The text ends with an empty line. */
-export function formatFindingText({ severity, rule, message, fix, code = [] }: LocatedFinding): string {
+export function formatFindingText(
+  { severity, rule, message, fix, code = [] }: LocatedFinding,
+  commands: readonly string[] = [],
+): string {
   const lines = [
     `${severity} ${rule}`,
     `  ${message}`,
     ...code.map((place) => `  At: ${place}`),
     `  Fix: ${fix}`,
+    ...commands.map((command) => `  ${command}`),
     '',
   ];
   return lines.map((line) => `${escapeUnprintable(line)}\n`).join('');

@@ -32,6 +32,7 @@ import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts'
 import { parseDurationOption } from '../common/durationOption.ts';
 import { formatFindingText, locateFindings } from '../common/findingText.ts';
 import { parseFormat } from '../common/formats.ts';
+import { describeFindingCommands } from '../common/messageCommands.ts';
 import { openTerminalNames } from '../common/openTerminalNames.ts';
 import { ignoreBrokenPipe, printError, writeStdout } from '../common/output.ts';
 import { readDeadLetterNotes } from '../common/readDeadLetterNotes.ts';
@@ -85,7 +86,11 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
     const findings = await locateFindings(report.findings, path, names);
     if (format === 'json')
       await writeStdout(findings.map((finding) => `${JSON.stringify(finding)}\n`).join(''));
-    else await writeStdout(`${findings.map(formatFindingText).join('')}${formatSummary(report)}\n`);
+    else {
+      const commands = report.findings.map((finding) => describeFindingCommands(finding, values));
+      const texts = findings.map((finding, index) => formatFindingText(finding, commands[index]));
+      await writeStdout(`${texts.join('')}${formatSummary(report)}\n`);
+    }
     if (findings.length > 0) return 1;
     const subjects = [
       report.hasRecentCrash && 'the recent crash',

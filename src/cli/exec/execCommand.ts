@@ -112,7 +112,7 @@ async function printFindings(
   const { formatFindingText, locateFindings } = await import('../common/findingText.ts');
   const located = await locateFindings(findings, clusterFile);
   printError(`${isTruncated ? 'the first ' : ''}${countOf(findings.length, 'finding')} during the run:`);
-  process.stderr.write(located.map(formatFindingText).join(''));
+  process.stderr.write(located.map((finding) => formatFindingText(finding)).join(''));
 }
 
 async function runProgram(program: string, args: readonly string[], env: NodeJS.ProcessEnv): Promise<number> {

@@ -193,7 +193,10 @@ is a value, unless the input is formatted JSON, XML, binary data, or messages in
   --workspace DIR           the code whose message type gives CSV columns their types, if the topic has no
                             schema; default: the current folder, if it has .git, .eddy or a build file
   --partition N             send each message to this partition
-  --reset-retries           remove the retry_topic-* headers of dead letters, so that their retries start again
+  --wait                    print what became of the messages in each consumer group; the exit code is 1 unless
+                            a group is running, and each running group commits them without a known failure
+  --timeout 30s             the limit of --wait
+  --reset-retries           remove the retry and error headers of dead letters, so that they count as new messages
   --timestamp now|keep      use the current time, or each message's own; default: now with --reset-retries,
                             otherwise keep
   --keep-partition          use the partition of each message; default: by key
@@ -212,6 +215,7 @@ ${formatList}
 Exit codes: 0 success, 1 a message was rejected, 2 invalid arguments, 3 a cluster request failed, 130 Ctrl+C.`,
     examples: [
       'orders orders.jsonl',
+      'orders order.json --wait',
       'orders orders.csv --key-format long',
       'orders order.bin --format whole --key 7',
       'orders rows.csv --key-field id --header source=test',

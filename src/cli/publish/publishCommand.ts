@@ -41,13 +41,15 @@ import { FileSyntaxError, LineError } from '../../formats/messages/lineError.ts'
 import { describeKafkaError } from '../../services/savedClusters/failure.ts';
 import { isUnreachable, parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
 import { appendFlags, commandLineOptions } from '../common/commandLineOptions.ts';
+import { parseDurationOption } from '../common/durationOption.ts';
 import { consoleInputHint, isEditorConsole } from '../common/editorConsole.ts';
 import { parseFormat } from '../common/formats.ts';
 import { limitYoungGeneration } from '../common/limitYoungGeneration.ts';
-import { printError, writeStdout } from '../common/output.ts';
+import { ignoreBrokenPipe, printError, writeStdout } from '../common/output.ts';
 import { schemaOptions } from '../common/schemaOptions.ts';
 import { parseSendChoices, printSendWarning, sendOptions } from '../common/sendOptions.ts';
 import { clearProgress, formatMessageCount, showProgress } from '../common/terminalProgress.ts';
+import type { OutcomeReporter } from './outcomeReporter.ts';
 import { overrideOptions, parseOverrides } from './publishOverrides.ts';
 import { readTerminal } from './terminalInput.ts';
 import { createWorkspaceRowTypeFinder } from './workspaceRowTypes.ts';
@@ -60,6 +62,8 @@ interface Publishing extends SendChoices {
   readonly reading: MessageReaderOptions;
   readonly pipeline: PublishPipeline;
   readonly interrupt: AbortController;
+  /** Set with `--wait`. */
+  readonly reporter: OutcomeReporter | undefined;
   /** The topics that existed before, if known. */
   readonly topicNames: Promise<readonly string[] | undefined>;
 }
@@ -89,6 +93,8 @@ const options = {
   'map-schema-ids': { type: 'boolean' },
   'no-map-schema-ids': { type: 'boolean' },
   'no-schema-id': { type: 'boolean', default: false },
+  wait: { type: 'boolean', default: false },
+  timeout: { type: 'string' },
 } as const;
 
 export async function publishCommand(args: readonly string[]): Promise<number> {
@@ -108,6 +114,9 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     throw new UsageError(`--timestamp ${timestamp}: expected now or keep`);
   if (values['map-schema-ids'] && values['no-map-schema-ids'])
     throw new UsageError('use either --map-schema-ids or --no-map-schema-ids');
+  if (values.timeout !== undefined && !values.wait) throw new UsageError('--timeout requires --wait');
+  const timeoutMs = parseDurationOption('--timeout', values.timeout ?? '30s');
+  if (values.wait) ignoreBrokenPipe();
   const encoderOptions: EncoderOptions = values;
   const mapsSchemaIds = values['no-map-schema-ids'] ? false : values['map-schema-ids'];
   const fileName = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
@@ -134,6 +143,10 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     };
     const topicNames = listTopicNames(service, topic).catch(() => undefined);
     const interrupt = new AbortController();
+    const waiting = { topic, timeoutMs, cluster: values, signal: interrupt.signal };
+    const reporter = values.wait
+      ? await (await import('./outcomeReporter.ts')).OutcomeReporter.start(service, waiting)
+      : undefined;
     const pipeline = new PublishPipeline({
       service,
       registry,
@@ -142,12 +155,13 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       encoders,
       keepsPartition,
       usesCurrentTime: timestamp === 'now',
-      retryHeaders: values['reset-retries'] ? 'remove' : undefined,
+      retryHeaders: values['reset-retries'] ? 'removeWithFailure' : undefined,
       l10n: englishLocalizer,
       produceOptions: { ...sendSettings, awaitsRecovery: true, signal: interrupt.signal },
       onWarning: printWarning,
+      ...(reporter && { onAcknowledged: (message, record) => reporter.addAcknowledged(message, record) }),
     });
-    return await validateAndPublish({ ...query, reading, pipeline, interrupt, topicNames });
+    return await validateAndPublish({ ...query, reading, pipeline, interrupt, reporter, topicNames });
   });
 }
 
@@ -277,7 +291,9 @@ async function publish(publishing: Publishing, messageCount?: number): Promise<n
   if (sentTombstones > 0) printError(`tombstones (null values): ${sentTombstones} of ${sent}`);
   if (interrupt.signal.aborted) return interruptedExitCode;
   if (failure !== undefined && failure.line === undefined) return isWrongTopic(failure) ? 2 : 3;
-  return failure === undefined && lineError === undefined ? 0 : 1;
+  if (failure !== undefined || lineError !== undefined) return 1;
+  const code = (await publishing.reporter?.report()) ?? 0;
+  return interrupt.signal.aborted ? interruptedExitCode : code;
 }
 
 function describeNewTopic(topic: string, otherTopics: readonly string[]): string {

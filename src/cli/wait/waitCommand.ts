@@ -12,7 +12,10 @@ import { describeNote } from '../../cluster/diagnosis/progress/describeProgress.
 import { describeRelatedFindings } from '../../cluster/diagnosis/relatedFindings.ts';
 import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
 import { parseDurationOption } from '../common/durationOption.ts';
+import { describeFindingCommands } from '../common/messageCommands.ts';
 import { printError } from '../common/output.ts';
+import type { ClusterSelection } from '../common/resolveCluster.ts';
+import { suggestGroup } from '../common/suggestGroup.ts';
 
 const options = {
   'caught-up': { type: 'boolean', default: false },
@@ -31,9 +34,11 @@ export async function waitCommand(args: readonly string[]): Promise<number> {
     const obstacle = await waitForCondition(service, { groupId, isCaughtUp }, { timeoutMs, reader });
     if (obstacle === undefined) return 0;
     const goal = isCaughtUp ? 'did not catch up' : 'was not ready';
-    printError(`the group "${groupId}" ${goal} within ${values.timeout}. ${obstacle}`);
+    printError(
+      `the group "${groupId}" ${goal} within ${values.timeout}. ${obstacle}${await suggestGroup(service, groupId)}`,
+    );
     // A failure of these requests must not change the exit code.
-    const details = await explainTimeout(service, reader, groupId, obstacle).catch(() => []);
+    const details = await explainTimeout(service, reader, groupId, obstacle, values).catch(() => []);
     for (const line of details) printError(line);
     return 1;
   });
@@ -45,6 +50,7 @@ async function explainTimeout(
   reader: ProgressReader,
   groupId: string,
   obstacle: string,
+  cluster: ClusterSelection,
 ): Promise<readonly string[]> {
   const group = await inBackground(() => service.describeGroup(groupId));
   const progress = (await reader.addProgress([group]))[0]?.progress;
@@ -59,5 +65,8 @@ async function explainTimeout(
     ...group.partitions.map(({ topic }) => topic),
     ...group.members.flatMap(({ subscribedTopics }) => subscribedTopics ?? []),
   ];
-  return [...facts, ...describeRelatedFindings(findings, { groupId, topics }, englishFormatter)];
+  const commands = findings
+    .filter(({ subject }) => subject.groupId === groupId)
+    .flatMap((finding) => describeFindingCommands(finding, cluster));
+  return [...facts, ...describeRelatedFindings(findings, { groupId, topics }, englishFormatter), ...commands];
 }

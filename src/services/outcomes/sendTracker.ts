@@ -6,6 +6,7 @@
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { pause } from '../../base/retry.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
+import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import { readsTopic } from '../../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionOffset } from '../../client/model.ts';
 import type { PolledGroup } from '../clusters/live/clusterSnapshot.ts';
@@ -25,6 +26,9 @@ interface TrackerHost {
   readonly history: HistorySource;
   readonly code?: ListenerSource | undefined;
   readonly l10n: FormattingLocalizer;
+  /** Replaces the limit of the groups that have their own line. */
+  readonly maxGroups?: number;
+  readonly maxFollowMs?: number;
   /** Describes a group with its progress. */
   describeGroup(groupId: string): Promise<GroupDetail>;
   listCodeGroups(): readonly string[];
@@ -46,7 +50,7 @@ interface TrackedSend {
 
 const maxSends = 20;
 const maxGroupsPerSend = 10;
-const maxFollowMs = 30 * 60_000;
+const defaultMaxFollowMs = 30 * 60_000;
 
 export class SendTracker {
   readonly #host: TrackerHost;
@@ -97,6 +101,12 @@ export class SendTracker {
     return this.#sends.has(id);
   }
 
+  /** Returns the number of the send's messages whose history was read. The offsets cover the others. */
+  countSamples(id: string): number {
+    const samples = this.#sends.get(id)?.samples ?? [];
+    return new Set(samples.map(({ partition, offset }) => `${partition} ${offset}`)).size;
+  }
+
   remove(id: string): void {
     this.#sends.delete(id);
   }
@@ -121,9 +131,12 @@ export class SendTracker {
     }
   }
 
-  /** Applies the descriptions of all groups. Never rejects. */
-  async update(allGroups: readonly PolledGroup[]): Promise<void> {
-    await this.#readHistory();
+  /**
+   * Applies the descriptions of all groups. Never rejects.
+   * @returns the error if the history could not be read, so that a failure can be missing from the outcomes
+   */
+  async update(allGroups: readonly PolledGroup[]): Promise<KafkaError | undefined> {
+    const error = await this.#readHistory();
     const existing = new Set(allGroups.map(({ groupId }) => groupId));
     const groups = allGroups.filter(({ failure }) => failure === undefined);
     for (const { stoppedGroups } of this.#sends.values()) {
@@ -139,6 +152,7 @@ export class SendTracker {
     }
     // Active groups come first, so that abandoned groups do not use up the limit.
     this.#apply(groups.toSorted((a, b) => Math.sign(b.members.length) - Math.sign(a.members.length)));
+    return error;
   }
 
   /**
@@ -172,16 +186,21 @@ export class SendTracker {
   }
 
   #isFollowed({ messages }: TrackedSend): boolean {
-    return this.#host.now() - messages.at < maxFollowMs;
+    return this.#host.now() - messages.at < (this.#host.maxFollowMs ?? defaultMaxFollowMs);
   }
 
   /** Runs after the groups were described, so that a commit never appears without its retries. */
-  async #readHistory(): Promise<void> {
+  async #readHistory(): Promise<KafkaError | undefined> {
     const sends = this.#followedSends;
     const messages = sends.map((send) => send.messages);
-    // The dashboard reports an unreachable cluster. The offsets alone would hide a known retry.
-    const samples = await sampleSends(this.#host.history, messages).catch(() => []);
-    for (const [index, send] of sends.entries()) send.samples = samples[index] ?? send.samples;
+    try {
+      const samples = await sampleSends(this.#host.history, messages);
+      for (const [index, send] of sends.entries()) send.samples = samples[index] ?? send.samples;
+      return undefined;
+    } catch (error) {
+      // The previous samples remain, because the offsets alone would hide a known retry.
+      return toKafkaError(error);
+    }
   }
 
   #follow(group: GroupDetail, { messages, groups, stoppedGroups, samples }: TrackedSend): MessageProgress {
@@ -231,6 +250,7 @@ export class SendTracker {
   #place(group: GroupDetail, send: TrackedSend): void {
     const { groupId } = group;
     if (send.stoppedGroups.get(groupId)?.group === group) return;
+    const { maxGroups = maxGroupsPerSend } = this.#host;
     const hasLine = send.groups.has(groupId);
     const progress =
       hasLine || readsTopic(group, send.messages.topic) ? this.#follow(group, send) : undefined;
@@ -239,7 +259,7 @@ export class SendTracker {
     if (this.#sharesLine(group, progress, send)) {
       send.groups.delete(groupId);
       send.stoppedGroups.set(groupId, { group, progress });
-    } else if (hasLine || send.groups.size < maxGroupsPerSend) send.groups.set(groupId, progress);
+    } else if (hasLine || send.groups.size < maxGroups) send.groups.set(groupId, progress);
     else send.omittedGroups++;
   }
 }

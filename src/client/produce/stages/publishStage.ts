@@ -20,8 +20,11 @@ export interface PipelineOptions extends ComparedTopic {
   readonly keepsPartition: boolean;
   /** If true, the timestamps of the input are replaced by the time of sending. */
   readonly usesCurrentTime?: boolean | undefined;
-  /** By default, a dead letter that returns to its original topic keeps its retry count, with a warning. */
-  readonly retryHeaders?: 'remove' | 'removeIfSentBack' | undefined;
+  /**
+   * By default, a dead letter that returns to its original topic keeps its retry count, with a warning.
+   * `remove` leaves the headers about the failure to the caller. The other choices remove them too.
+   */
+  readonly retryHeaders?: 'remove' | 'removeWithFailure' | 'removeIfSentBack' | undefined;
   /**
    * By default, messages that differ from the topic's recent ones or from its subject get a warning. Pass
    * false only if the user has seen that comparison, or has turned it off.

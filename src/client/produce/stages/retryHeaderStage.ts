@@ -1,5 +1,10 @@
-/** Handles the retry count of dead letters. If it stays, a consumer can give up after its first failure. */
+/**
+ * Handles the retry count and the error headers of dead letters. If the count stays, a consumer can give up
+ * after its first failure. If the original position stays, a new failure is credited to the first message.
+ */
+
 import { findOriginalTopic, isRetryHeader } from '../../../formats/messages/deadLetters/deadLetter.ts';
+import { listFailureHeaders } from '../../../formats/messages/deadLetters/readFailure.ts';
 import type { LineMessage } from '../input/messageReader.ts';
 import type { PublishStage, StageContext } from './publishStage.ts';
 
@@ -10,6 +15,7 @@ export function createRetryHeaderStage({
   onWarning,
 }: Pick<StageContext, 'topic' | 'retryHeaders' | 'l10n' | 'onWarning'>): PublishStage {
   const isAffected = ({ headers }: LineMessage): boolean => {
+    if (retryHeaders === 'removeWithFailure') return headers !== undefined;
     if (!headers?.some(isRetryHeader)) return false;
     // A copy of a retry topic or a dead-letter topic needs its counts.
     return retryHeaders === 'remove' || findOriginalTopic({ topic: '', headers }) === topic;
@@ -30,10 +36,15 @@ export function createRetryHeaderStage({
       );
       onWarning({ kind: 'note', line, text });
     }
-    return batch.map((message) => (isAffected(message) ? withoutRetryHeaders(message) : message));
+    const keepsFailure = retryHeaders === 'remove';
+    return batch.map((message) =>
+      isAffected(message) ? withoutRetryHeaders(message, keepsFailure) : message,
+    );
   };
 }
 
-function withoutRetryHeaders(message: LineMessage): LineMessage {
-  return { ...message, headers: message.headers?.filter((header) => !isRetryHeader(header)) };
+function withoutRetryHeaders(message: LineMessage, keepsFailure: boolean): LineMessage {
+  const { headers = [] } = message;
+  const failure = new Set(keepsFailure ? [] : listFailureHeaders(headers));
+  return { ...message, headers: headers.filter((header) => !isRetryHeader(header) && !failure.has(header)) };
 }

@@ -1,6 +1,6 @@
 /**
  * Reports a group that cannot process a message. A slow consumer also commits nothing, so the rule needs more
- * evidence: retries, restarts, or a message that differs from its neighbours. It advises skipping a message
+ * evidence: retries, restarts, or a message that differs from its neighbours. It blames the message
  * only with evidence against it, because a consumer also retries while its database is down.
  */
 
@@ -30,6 +30,8 @@ export interface StuckEvidence extends Symptom {
   readonly headerRequiredBy?: string;
   /** The size of a batch that a slow consumer would still be processing. */
   readonly possibleBatchSize?: number | undefined;
+  /** The number of uncommitted offsets before the message. Omitted if there is none. */
+  readonly uncommittedBefore?: number;
   readonly durationMs: number;
   readonly hasCommitted: boolean;
   readonly isLastMessage: boolean;
@@ -217,8 +219,10 @@ function toProblem(stall: Stall, symptom: Symptom | undefined): readonly Problem
 export function toStuckEvidence(stall: Stall, symptom: Symptom): StuckEvidence {
   const { durationMs, committed, backlog } = stall;
   const mayBeSlow = symptom.symptom === 'waiting' && !symptom.mayHaveSkipped;
+  const uncommittedBefore = (symptom.outlier?.offset ?? backlog.firstOffset) - backlog.firstOffset;
   return {
     ...symptom,
+    ...(uncommittedBefore > 0 && { uncommittedBefore }),
     possibleBatchSize: mayBeSlow ? stall.possibleBatchSize : undefined,
     durationMs,
     hasCommitted: committed !== undefined,

@@ -34,9 +34,22 @@ describe('publishing an export', () => {
       return [message?.headers?.length, ...kinds];
     };
     assert.deepEqual(await run('orders'), [2, 'retryHeaders']);
-    assert.deepEqual(await run('orders', 'removeIfSentBack'), [1, 'note']);
+    assert.deepEqual(await run('orders', 'removeIfSentBack'), [0, 'note']);
     assert.deepEqual(await run('orders-dlt', 'removeIfSentBack'), [2]);
     assert.deepEqual(await run('other', 'remove'), [1]);
+  });
+
+  it('removes the error headers of a dead letter without a retry count, and keeps its own headers', async () => {
+    const headers = { 'kafka_original-topic': 'orders', 'kafka_exception-message': 'late', reason: 'gift' };
+    const { messages } = await readInput(JSON.stringify({ value: 'v', headers }));
+    const options = { topic: 'orders', l10n, onWarning: () => {} };
+    const [message] = await createRetryHeaderStage({ ...options, retryHeaders: 'removeWithFailure' })(
+      messages,
+    );
+    assert.deepEqual(
+      message?.headers?.map(({ key }) => key),
+      ['reason'],
+    );
   });
 
   it('creates _schemas as a registry does, and only warns if that fails', async () => {

@@ -1,6 +1,11 @@
 /** Tests the evidence that `stuck-consumer` needs. The other rules about consumers must stay silent. */
+
 import assert from 'node:assert/strict';
-import { stuckConsumer } from '../../../../../src/cluster/diagnosis/rules/stuckConsumer.ts';
+import type { Problem } from '../../../../../src/cluster/diagnosis/rule.ts';
+import {
+  type StuckEvidence,
+  stuckConsumer,
+} from '../../../../../src/cluster/diagnosis/rules/stuckConsumer.ts';
 import { ConsumerScenario, orders } from '../consumerScenario.ts';
 import { caughtUp, findOnly, repeat } from '../consumerSteps.ts';
 import { FakeCluster, fakeClient, fakeGroup, fakeMember } from '../fakeCluster.ts';
@@ -62,6 +67,13 @@ describe('stuck-consumer', () => {
     repeat(5, () => scenario.fetch(24).run(4));
     assert.match(findOnly(scenario, 'stuck-consumer').message, /received the message 5 times\.$/);
     assert.doesNotMatch(findOnly(scenario, 'stuck-consumer').fix, /skip/i);
+  });
+
+  it('counts the uncommitted messages before a differing one', () => {
+    const scenario = caughtUp('kafkajs').publish(2).poison();
+    repeat(5, () => scenario.fetch(24).run(4));
+    const { subject, evidence } = scenario.cluster.run()[0]?.evidence as Problem<StuckEvidence>;
+    assert.deepEqual([subject.offset, evidence.uncommittedBefore], [26, 2]);
   });
 
   it('names the message that has waited longest if each retry also fetches other partitions', () => {

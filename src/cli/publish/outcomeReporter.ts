@@ -1,0 +1,165 @@
+/** The option `--wait` of `publish`: prints what became of the messages in each consumer group. */
+import { describeNoReaders } from '../../base/completeness.ts';
+import { englishFormatter } from '../../base/formattingLocalizer.ts';
+import { escapeUnprintable } from '../../base/textWidth.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
+import type { SentRecord } from '../../client/model.ts';
+import { SentOffsets } from '../../client/produce/send/sentOffsets.ts';
+import { describeInference } from '../../cluster/diagnosis/history/describeDelivery.ts';
+import { describeOutcome } from '../../cluster/diagnosis/history/describeOutcome.ts';
+import { compareOutcomes, getSeverity } from '../../cluster/diagnosis/history/judgeOutcome.ts';
+import { findOriginalTopic } from '../../formats/messages/deadLetters/deadLetter.ts';
+import type { MessageToSend } from '../../formats/messages/message.ts';
+import { describeMessageProgress } from '../../services/outcomes/describeMessageProgress.ts';
+import {
+  isCleanlyCommitted,
+  OutcomeWaiter,
+  type SendOutcomes,
+} from '../../services/outcomes/outcomeWaiter.ts';
+import type { MessageProgress, StoppedGroup } from '../../services/outcomes/sendProgress.ts';
+import { describeReadCommand, describeStuckCommands } from '../common/messageCommands.ts';
+import { printError, writeStdout } from '../common/output.ts';
+import type { ClusterSelection } from '../common/resolveCluster.ts';
+import { clearProgress, formatMessageCount, showProgress } from '../common/terminalProgress.ts';
+
+interface ReporterOptions {
+  readonly topic: string;
+  readonly timeoutMs: number;
+  readonly cluster: ClusterSelection;
+  readonly signal: AbortSignal;
+}
+
+const l10n = englishFormatter;
+const maxStoppedGroups = 5;
+
+export class OutcomeReporter {
+  readonly #waiter: OutcomeWaiter;
+  readonly #options: ReporterOptions;
+  readonly #sent = new SentOffsets();
+  /** A consumer can copy such headers to a new dead letter, which then names the first message. */
+  #hasOldOrigin = false;
+
+  /** Call it before the send. */
+  static async start(service: ClusterService, options: ReporterOptions): Promise<OutcomeReporter> {
+    return new OutcomeReporter(await OutcomeWaiter.start(service, options.topic), options);
+  }
+
+  private constructor(waiter: OutcomeWaiter, options: ReporterOptions) {
+    this.#waiter = waiter;
+    this.#options = options;
+  }
+
+  addAcknowledged({ headers }: MessageToSend, record: SentRecord): void {
+    this.#sent.add(record);
+    if (headers === undefined) return;
+    this.#hasOldOrigin ||= findOriginalTopic({ topic: '', headers }) === this.#options.topic;
+  }
+
+  /**
+   * Waits, prints the outcomes and returns the exit code.
+   * @throws {KafkaError} if the outcomes could not be read
+   */
+  async report(): Promise<number> {
+    if (this.#sent.count === 0) {
+      printError('there is no message to wait for');
+      return 1;
+    }
+    const { timeoutMs, signal } = this.#options;
+    const outcomes = await this.#waiter
+      .wait(this.#sent, { timeoutMs, signal, onUpdate: (update) => this.#showProgress(update) })
+      .catch((error: unknown) => {
+        printError('the messages were sent, but their outcome is unknown');
+        throw error;
+      });
+    clearProgress();
+    const lines = [...this.#describeGroups(outcomes), ...this.#describeCopies(outcomes)];
+    await writeStdout(lines.map((line) => `${escapeUnprintable(line)}\n`).join(''));
+    for (const note of this.#listLimits(outcomes)) printError(note);
+    return isCleanlyCommitted(outcomes) && !this.#hasOldOrigin ? 0 : 1;
+  }
+
+  #showProgress({ groups }: SendOutcomes): void {
+    const [worst] = groups.toSorted(compareOutcomes);
+    const text = worst && `${worst.groupId} ${describeOutcome(worst, l10n, this.#sent.count === 1)}`;
+    showProgress(() => escapeUnprintable(`waiting: ${text ?? 'a group is rebalancing'}`));
+  }
+
+  #describeGroups(outcomes: SendOutcomes): readonly string[] {
+    const { groups, stoppedGroups = [], completeness } = outcomes;
+    if (groups.length + stoppedGroups.length === 0)
+      return outcomes.joiningGroups.length > 0 ? [] : [describeNoReaders(completeness, l10n)];
+    const sorted = groups.toSorted((a, b) => compareOutcomes(a, b) || a.groupId.localeCompare(b.groupId));
+    return [
+      ...sorted.flatMap((group) => this.#describeGroup(group, outcomes)),
+      ...this.#describeStopped(stoppedGroups),
+    ];
+  }
+
+  #describeGroup(progress: MessageProgress, { committedCounts }: SendOutcomes): readonly string[] {
+    const { groupId, copy, blocking } = progress;
+    const { cluster } = this.#options;
+    const { count } = this.#sent;
+    const { text, note } = describeMessageProgress(progress, count === 1, (seconds) => `${seconds} s`, l10n);
+    const caveat = getSeverity(progress) === 'neutral' ? ' · an error may be only in the log' : '';
+    const details: string[] = [];
+    if (count > 1 && progress.kind !== 'share')
+      details.push(`Committed: ${l10n.count(committedCounts.get(groupId) ?? 0)} of ${l10n.count(count)}.`);
+    if (note !== '') details.push(note);
+    if (copy !== undefined) {
+      const label = copy.kind === 'deadLetter' ? 'dead letter' : 'copy';
+      const inference = describeInference(copy, l10n);
+      details.push(`The ${label} is in ${copy.topic}${inference}. ${describeReadCommand(copy, cluster)}`);
+    }
+    if (blocking !== undefined) details.push(...describeStuckCommands(groupId, blocking, cluster));
+    return [`${groupId} ${text}${caveat}`, ...details.map((detail) => `  ${detail}`)];
+  }
+
+  #describeStopped(groups: readonly StoppedGroup[]): readonly string[] {
+    const lines = groups.slice(0, maxStoppedGroups).flatMap((group) => {
+      const line = `${group.groupId} ${describeOutcome(group, l10n, this.#sent.count === 1)}`;
+      return group.note === '' ? [line] : [line, `  ${group.note}`];
+    });
+    const omitted = groups.length - maxStoppedGroups;
+    return omitted > 0 ? [...lines, `Stopped groups not shown: ${l10n.count(omitted)}`] : lines;
+  }
+
+  #describeCopies({ deadLetter, deadLetterNote = '', unlinkedCopies }: SendOutcomes): readonly string[] {
+    const { cluster } = this.#options;
+    if (deadLetter !== undefined) return [deadLetterNote, `  ${describeReadCommand(deadLetter, cluster)}`];
+    const firstByTopic = new Map(unlinkedCopies.toReversed().map((copy) => [copy.topic, copy]));
+    return [...firstByTopic.values()].flatMap((copy) => [
+      `A message may have failed, because ${copy.topic} has a new message whose original is unknown.`,
+      `  ${describeReadCommand(copy, cluster)}`,
+    ]);
+  }
+
+  /** Lists the reasons why the outcomes can be incomplete. */
+  #listLimits({
+    groups,
+    sampleCount,
+    joiningGroups,
+    completeness,
+    isSettled,
+  }: SendOutcomes): readonly string[] {
+    const { timeoutMs, signal } = this.#options;
+    const notes = joiningGroups.map((groupId) => `${groupId} is rebalancing, and may read this topic`);
+    if (groups.length > 0) {
+      const all = formatMessageCount(this.#sent.count);
+      if (sampleCount === 0)
+        notes.push(
+          `followed ${all} by committed offsets. This cluster does not report retries or dead letters`,
+        );
+      else if (sampleCount < this.#sent.count)
+        notes.push(`followed ${all} by their offsets and dead letters, and ${sampleCount} of them in detail`);
+      if (completeness === 'filtered')
+        notes.push('your permissions may hide other groups that read this topic');
+      if (this.#hasOldOrigin && !groups.some(({ state }) => state === 'forwarded'))
+        notes.push(
+          'a new failure can be missing, because a message has the headers of an earlier one. Add --reset-retries',
+        );
+    }
+    if (!isSettled && !signal.aborted)
+      notes.push(`no final outcome within ${timeoutMs / 1_000} s. To wait longer, use --timeout`);
+    return notes;
+  }
+}

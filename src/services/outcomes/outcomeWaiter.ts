@@ -1,0 +1,183 @@
+/** Waits for the outcomes of one send. It polls the groups for `SendTracker`, as the dashboard does. */
+import type { Completeness } from '../../base/completeness.ts';
+import { englishFormatter } from '../../base/formattingLocalizer.ts';
+import { pollUntil } from '../../base/retry.ts';
+import { assessLists, isDeniedGroup } from '../../client/assessLists.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
+import { inBackground } from '../../client/connection/inBackground.ts';
+import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
+import { KafkaError, localError } from '../../client/errors.ts';
+import { readsTopic } from '../../client/groups/groupsOfTopic.ts';
+import { HistoryReader } from '../../client/history/historyReader.ts';
+import { findCommittedOffset } from '../../client/history/inferHistories.ts';
+import type { GroupDetail, PartitionOffset } from '../../client/model.ts';
+import type { SentOffsets } from '../../client/produce/send/sentOffsets.ts';
+import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
+import { isRebalancing } from '../../cluster/diagnosis/progress/isRebalancing.ts';
+import { isRetryName } from '../../formats/naming/derivedTopics.ts';
+import { FailureTopicWatch } from './failureTopicWatch.ts';
+import { isFinal } from './followMessages.ts';
+import type { MessageProgress, SendProgress } from './sendProgress.ts';
+import { SendTracker } from './sendTracker.ts';
+
+export interface SendOutcomes extends SendProgress {
+  /** The number of the send's messages that each of `groups` has committed. */
+  readonly committedCounts: ReadonlyMap<string, number>;
+  /** The number of messages whose history was read. It is 0 if the cluster reports only offsets. */
+  readonly sampleCount: number;
+  /** New retry copies and dead letters whose original is unknown. Empty if a group has failed. */
+  readonly unlinkedCopies: readonly PartitionOffset[];
+  /** The groups whose topics are unknown until their rebalance ends. */
+  readonly joiningGroups: readonly string[];
+  readonly completeness: Completeness;
+  /** True if no running group can still change its outcome. */
+  readonly isSettled: boolean;
+}
+
+interface WaitOptions {
+  readonly timeoutMs: number;
+  readonly signal: AbortSignal;
+  onUpdate?(outcomes: SendOutcomes): void;
+}
+
+const sendId = 'send';
+const pollIntervalMs = { eddy: 100, other: 500 };
+
+export class OutcomeWaiter {
+  readonly #service: ClusterService;
+  readonly #topic: string;
+  readonly #failureTopics: FailureTopicWatch;
+  readonly #reader: ProgressReader;
+  readonly #tracker: SendTracker;
+  /** Another Kafka can be large and shared, so its other groups are described only once. */
+  #groupIds: ReadonlySet<string> | undefined;
+  #completeness: Completeness = 'unavailable';
+
+  /** Call it before the send. */
+  static async start(service: ClusterService, topic: string): Promise<OutcomeWaiter> {
+    return new OutcomeWaiter(
+      service,
+      topic,
+      await inBackground(() => FailureTopicWatch.start(service, topic)),
+    );
+  }
+
+  private constructor(service: ClusterService, topic: string, failureTopics: FailureTopicWatch) {
+    this.#service = service;
+    this.#topic = topic;
+    this.#failureTopics = failureTopics;
+    this.#reader = new ProgressReader(service);
+    this.#tracker = new SendTracker({
+      history: new HistoryReader(service),
+      l10n: englishFormatter,
+      maxGroups: Number.POSITIVE_INFINITY,
+      maxFollowMs: Number.POSITIVE_INFINITY,
+      describeGroup: (groupId) => service.describeGroup(groupId),
+      listCodeGroups: () => [],
+      now: Date.now,
+    });
+  }
+
+  /**
+   * Returns the outcomes when they are settled, or else at the timeout or after a cancellation.
+   * @throws {KafkaError} immediately if it is not retriable, or if the last poll has failed
+   */
+  async wait(sent: SentOffsets, { timeoutMs, signal, onUpdate }: WaitOptions): Promise<SendOutcomes> {
+    const messages = { topic: this.#topic, partitions: sent.ranges, at: Date.now() };
+    const isEddy = (await this.#service.eddy()) !== undefined;
+    this.#tracker.add(sendId, messages);
+    let result: SendOutcomes | KafkaError = localError('UNKNOWN', 'The groups were not read.');
+    const isDone = async (): Promise<boolean> => {
+      const wasSettled = !(result instanceof KafkaError) && result.isSettled;
+      result = await inBackground(() => this.#poll(sent, isEddy)).catch((error: unknown) => {
+        if (error instanceof KafkaError && error.retriable) return error;
+        throw error;
+      });
+      if (result instanceof KafkaError) return false;
+      onUpdate?.(result);
+      // A consumer that does not wait for its producer can commit just before its dead letter arrives.
+      return result.isSettled && (wasSettled || !isEddy || result.groups.length === 0);
+    };
+    await pollUntil(isDone, { timeoutMs, delayMs: pollIntervalMs[isEddy ? 'eddy' : 'other'], signal });
+    if (result instanceof KafkaError) throw result;
+    return result;
+  }
+
+  async #poll(sent: SentOffsets, isEddy: boolean): Promise<SendOutcomes> {
+    const groups = await this.#readGroups(isEddy);
+    const copies = await this.#failureTopics.listUnlinked();
+    const historyError = await this.#tracker.update(groups);
+    if (historyError !== undefined) throw historyError;
+    const [progress] = this.#tracker.progress as readonly [SendProgress];
+    const hasDeadLetter = progress.groups.some(({ state }) => state === 'forwarded');
+    const unlinkedCopies = hasDeadLetter ? [] : copies;
+    const joiningGroups = groups
+      .filter((group) => isJoining(group) && !readsTopic(group, this.#topic))
+      .map(({ groupId }) => groupId);
+    const isRetrying = unlinkedCopies.some((copy) => groups.some((group) => isRetryPending(group, copy)));
+    return {
+      ...progress,
+      committedCounts: new Map(groups.map((group) => [group.groupId, this.#countCommitted(group, sent)])),
+      sampleCount: this.#tracker.countSamples(sendId),
+      unlinkedCopies,
+      joiningGroups,
+      completeness: this.#completeness,
+      isSettled: progress.groups.every(hasSettled) && joiningGroups.length === 0 && !isRetrying,
+    };
+  }
+
+  /** @throws {KafkaError} if a group that may read the topic is unavailable */
+  async #readGroups(isEddy: boolean): Promise<readonly GroupDetail[]> {
+    const service = this.#service;
+    const described = await service.describeGroups(this.#groupIds && { groupIds: this.#groupIds });
+    const unread = described.find((group) => group.failure !== undefined && !isDeniedGroup(group));
+    if (unread !== undefined)
+      throw unavailableError(`The group ${unread.groupId} could not be read. ${unread.failure?.message}`);
+    if (service.isGroupListPartial) throw unavailableError('A broker did not list its groups.');
+    if (this.#groupIds === undefined)
+      this.#completeness = assessLists(await service.metadata([]), service, described).groups;
+    if (isEddy) return await this.#reader.addProgress(described);
+    const relevant = described.filter(
+      (group) => this.#groupIds !== undefined || readsTopic(group, this.#topic) || isJoining(group),
+    );
+    this.#groupIds ??= new Set(relevant.map(({ groupId }) => groupId));
+    return await this.#reader.addProgress(relevant, { readsMessages: 'stalls' });
+  }
+
+  /** Returns a lower bound if other producers have written between the messages. */
+  #countCommitted(group: GroupDetail, { ranges }: SentOffsets): number {
+    let total = 0;
+    for (const { partition, last, count } of ranges) {
+      const committed = findCommittedOffset(group, { topic: this.#topic, partition }) ?? 0;
+      total += Math.max(0, count - Math.max(0, last + 1 - committed));
+    }
+    return total;
+  }
+}
+
+/** Returns true if a group was running, and each such group has committed without a sign of a failure. */
+export function isCleanlyCommitted({ groups, deadLetter, unlinkedCopies, isSettled }: SendOutcomes): boolean {
+  if (!isSettled || deadLetter !== undefined || unlinkedCopies.length > 0) return false;
+  return groups.length > 0 && groups.every(({ state }) => state === 'committed');
+}
+
+function hasSettled(progress: MessageProgress): boolean {
+  const { state } = progress;
+  return state === 'stopped' || state === 'interrupted' || (isFinal(progress) && state !== 'retrying');
+}
+
+/** During a group's first rebalance, the coordinator reports none of its topics. */
+function isJoining({ state, members, partitions }: GroupDetail): boolean {
+  const hasSubscription = members.some(({ subscribedTopics = [] }) => subscribedTopics.length > 0);
+  return isRebalancing(state) && members.length > 0 && partitions.length === 0 && !hasSubscription;
+}
+
+function isRetryPending(group: GroupDetail, copy: PartitionOffset): boolean {
+  if (!isRetryName(copy.topic) || group.progress?.status === 'stopped') return false;
+  const progress = group.progress?.partitions.find((item) => isSamePartition(item, copy));
+  return progress?.isOwned === true && progress.waiting !== 0;
+}
+
+function unavailableError(message: string): KafkaError {
+  return localError('NETWORK', message);
+}
