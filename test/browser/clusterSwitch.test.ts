@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
-import { messageRows, openView, selectOption, selectTopic, topicBox } from './controls.ts';
+import { capture, messageRows, openView, selectOption, selectTopic, topicBox } from './controls.ts';
 import { waitForEqual } from './reach.ts';
 import { type SwitchableDashboard, startSwitchableDashboard } from './switchableDashboard.ts';
 import { TestBed } from './testBed.ts';
@@ -62,6 +62,21 @@ describe('a cluster switch in the dashboard', () => {
       async () => [await topicBox(page).inputValue(), await key.inputValue()],
       ['payments', 'typed'],
     );
+  });
+
+  it('reports that nothing was published after a switch during the confirmation', async () => {
+    await dashboard.select('staging');
+    await openView(page, 'Publish');
+    await selectTopic(page, 'orders');
+    await page.getByRole('textbox', { name: 'Count' }).fill('20');
+    await page.getByRole('button', { name: /^Publish/ }).click();
+    const dialog = page.getByRole('dialog').or(page.getByRole('alertdialog'));
+    await dialog.getByText('Publish 20 messages to orders on staging?').waitFor();
+    await dashboard.select('embedded');
+    await page.locator('.strip .selected-value').getByText('embedded').waitFor();
+    await dialog.getByRole('button', { name: 'Publish' }).click();
+    await page.getByText('No message was published, because the cluster was switched').first().waitFor();
+    await capture(page, 'publish-after-switch');
   });
 
   for (const [view, address, inEmbedded, inStaging] of [

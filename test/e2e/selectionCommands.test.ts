@@ -115,8 +115,21 @@ describe('commands with two clusters', () => {
     await pickItem(page, 'Publish the whole file', 'Create topic loans');
     await waitForPrompt(`Publish to loans on ${embedded}`);
     await fillInputBox(page, 'Message key', '');
+    await page.locator('.statusbar').getByText(`Messages sent to loans on ${embedded}: 1`).waitFor();
     await waitForEqual(async () => /Emma/.test((await editor.runCli(['read', 'loans'])).stdout), true);
     assert.deepEqual((await stagingAdmin.listTopics()).toSorted(), ['fines', 'orders']);
+  });
+
+  it('names the cluster of a topic that was created after a switch in the prompt', async () => {
+    const { page } = editor;
+    await switchTo(embedded);
+    await runCommand(page, 'Eddy: Create Topic');
+    await waitForPrompt(`Create Topic on ${embedded}`);
+    await switchTo('staging');
+    await page.locator('.quick-input-box input').fill('returns');
+    await pickItem(page, 'Create Topic', 'returns');
+    await pickItem(page, 'Create Topic', 'Partitions:');
+    await findNotification(`${embedded}: Created topic returns.`).waitFor();
   });
 
   for (const [initial, other] of [

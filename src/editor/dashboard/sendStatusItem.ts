@@ -1,9 +1,10 @@
 /** Shows the worst outcome of the newest action in the status bar, unless its history entry is visible. */
 import * as vscode from 'vscode';
-import { prefixClusterName } from '../../client/clusterName.ts';
+import { appendClusterName, prefixClusterName } from '../../client/clusterName.ts';
 import type { OpenDashboardOptions } from '../../views/dashboard/openOptions.ts';
 import { describeWorstSend } from '../../views/dashboard/progress/describeSendStatus.ts';
-import { setStatusText } from '../common/showNotice.ts';
+import { type AddedSend, getChoiceId } from '../../views/dashboard/publish/publishHistory.ts';
+import { setStatusText, showNotice } from '../common/showNotice.ts';
 import { watchDay } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { DashboardDependencies } from './createSession.ts';
@@ -14,6 +15,7 @@ export function createSendStatusItem({
   sendFollower,
   dashboardState,
   clusters,
+  publishHistory,
 }: DashboardDependencies): vscode.Disposable {
   const item = vscode.window.createStatusBarItem('eddy.lastSend', vscode.StatusBarAlignment.Left);
   const options: OpenDashboardOptions = { view: 'publish', revealsHistory: true };
@@ -40,12 +42,25 @@ export function createSendStatusItem({
   return vscode.Disposable.from(
     item,
     sendFollower.onDidChange(update),
+    publishHistory.onDidChange((added) => {
+      if (added?.isFinished && getChoiceId(added.profile) !== clusters.selected) notifyOtherCluster(added);
+    }),
     watchDay(update),
     dashboardState.onNewestSendVisibility((isVisible) => {
       isEntryVisible = isVisible;
       update();
     }),
   );
+}
+
+/** The item and the dashboard show only the selected cluster, which can change during a prompt or a send. */
+function notifyOtherCluster({ profile, result }: AddedSend): void {
+  const { l10n } = vsCodeDialogs;
+  const topic = appendClusterName(result.topic, profile, l10n);
+  const sent = l10n.count(result.partitions.reduce((sum, { count }) => sum + count, 0));
+  const text = l10n.t('Messages sent to {0}: {1}', topic, sent);
+  if (result.error === null) void showNotice('status', text);
+  else void showNotice('warning', `${text}. ${result.error.message}`);
 }
 
 /** An application's error can be long, and can contain line breaks. */

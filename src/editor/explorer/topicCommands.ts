@@ -90,7 +90,12 @@ async function createTopic(
   const topic = await promptForTopic(vsCodeDialogs, options);
   if (topic === undefined) return undefined;
   await withViewProgress(() => service.createTopic(topic));
-  if (signal.aborted) return topic.name;
+  if (signal.aborted) {
+    // The tree shows another cluster by now.
+    const text = vscode.l10n.t('Created topic {0}.', topic.name);
+    void showNotice('info', prefixClusterName(text, service.profile));
+    return topic.name;
+  }
   // The tree must contain the topic before it can be revealed.
   await explorer.refresh();
   await explorer.revealTopic(topic.name);

@@ -4,26 +4,20 @@
 
 import type { Disposable } from '../../../base/disposable.ts';
 import { toKafkaError } from '../../../client/errors.ts';
-import { PublishSchedule } from '../../../client/produce/publishSchedule.ts';
 import { followTopic, type SendSettings } from '../../../client/produce/send/sendSettings.ts';
 import { fetchTopicLimits, type TopicLimits } from '../../../client/produce/stages/topicLimits.ts';
 import { planProducerText } from '../../../formats/kafkaFile/producerText.ts';
-import type {
-  DashboardViewId,
-  Draft,
-  DraftProblem,
-  PublishResult,
-  ScheduleStatus,
-} from '../dashboardProtocol.ts';
+import type { DashboardViewId, Draft, DraftProblem } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
 import { DraftAdvisor, hasTemplates, type PlannedDraft } from './draftAdvisor.ts';
 import { DraftInspector } from './draftInspector.ts';
 import { DraftSchemas } from './draftSchemas.ts';
+import { FormSchedule } from './formSchedule.ts';
 import { FormTestMessages } from './formTestMessages.ts';
 import { withIsrShortage } from './isrShortage.ts';
 import { LargeValue } from './largeValue.ts';
 import type { PublishDependencies } from './publishDependencies.ts';
-import { mergePublishResults, type PublishOutcome, publish } from './publishing.ts';
+import { type PublishOutcome, publish } from './publishing.ts';
 import { type PublishRequest, publishRequest, type SendRequest } from './publishRequests.ts';
 import { readPastedDraft } from './readPastedDraft.ts';
 
@@ -37,8 +31,6 @@ interface PreparedSend extends PlannedDraft {
   readonly limits: Promise<TopicLimits | undefined>;
 }
 
-const activityId = 'schedule';
-
 export class PublishSession implements ViewSession {
   readonly #frame: DashboardFrame;
   readonly #deps: PublishDependencies;
@@ -48,7 +40,7 @@ export class PublishSession implements ViewSession {
   readonly #inspector: DraftInspector;
   #inspectedFields = { topic: '', key: '', keyFormat: '' };
   readonly #historySubscription: Disposable;
-  #schedule: { readonly runner: PublishSchedule; readonly status: ScheduleStatus } | undefined;
+  readonly #schedule: FormSchedule;
   readonly #largeValue: LargeValue;
   #isClosed = false;
   /** The controllers of the sends in progress, by send ID. */
@@ -60,6 +52,7 @@ export class PublishSession implements ViewSession {
     this.#schemas = new DraftSchemas(frame, dependencies.formSchemas, () => dependencies.loadTemplates());
     this.#largeValue = new LargeValue(dependencies.largeValueStore);
     this.#advisor = new DraftAdvisor(frame, dependencies);
+    this.#schedule = new FormSchedule(frame, dependencies, () => void this.#advisor.ids.counters.save());
     this.#testMessages = new FormTestMessages(frame, dependencies, this.#advisor);
     this.#inspector = new DraftInspector(frame, dependencies, () => this.#postDraftInfo());
     this.#historySubscription = dependencies.publishHistory.onDidChange((added) => {
@@ -76,7 +69,7 @@ export class PublishSession implements ViewSession {
   sendInitialState(): void {
     void this.#largeValue.load((value) => this.#frame.post({ type: 'largeValue', value }));
     this.#postHistory(null);
-    this.#postSchedule();
+    this.#schedule.post();
   }
 
   setActiveView(view: DashboardViewId | null): void {
@@ -86,8 +79,7 @@ export class PublishSession implements ViewSession {
 
   /** Stops the schedule, which must not continue on another cluster. */
   reconnect(): void {
-    this.#schedule?.runner.stop();
-    this.#endSchedule();
+    this.#schedule.abandon();
     if (this.#isClosed) return;
     this.#postHistory(null);
     void this.#schemas.recheck();
@@ -141,7 +133,7 @@ export class PublishSession implements ViewSession {
         if (!(await this.#confirm(request, Number.POSITIVE_INFINITY))) return;
         return await this.#startSchedule(request);
       case 'stopSchedule':
-        return this.#stopSchedule();
+        return this.#schedule.stop();
       case 'pasteKafka':
         return this.#frame.post(await readPastedDraft(this.#deps));
       case 'keepDraft':
@@ -174,7 +166,7 @@ export class PublishSession implements ViewSession {
     const { connection } = this.#frame;
     if (connection === undefined) return true;
     const isConfirmed = await this.#deps.confirmMany(connection.service.profile, draft.topic, count);
-    if (isConfirmed && this.#frame.connection === connection) return true;
+    if (isConfirmed) return this.#checkCurrent({ id, connection });
     this.#postProblems(id, []);
     return false;
   }
@@ -203,6 +195,7 @@ export class PublishSession implements ViewSession {
     }
     if (isWanted() && this.#canSend({ topic })) return true;
     if (controller.signal.aborted) return false;
+    if (!isWanted()) return this.#postClusterChange(id);
     const { l10n } = this.#deps.formSchemas;
     const reason =
       failure ??
@@ -215,6 +208,7 @@ export class PublishSession implements ViewSession {
   async #publish(request: SendRequest): Promise<void> {
     const { id, draft } = request;
     const prepared = await this.#prepare(id, draft);
+    if (prepared !== undefined && !this.#checkCurrent(prepared)) return;
     const result = prepared && (await this.#send(prepared, request));
     if (result !== undefined && 'problem' in result) {
       return this.#postProblems(id, [{ field: null, message: result.problem }]);
@@ -306,72 +300,50 @@ export class PublishSession implements ViewSession {
     return outcome;
   }
 
-  /** Returns false if the cluster was switched or the dashboard was closed while templates were loading. */
-  #isCurrent({ connection }: PreparedSend): boolean {
+  /** Returns false if the cluster was switched or the dashboard was closed since the press. */
+  #isCurrent({ connection }: Pick<PreparedSend, 'connection'>): boolean {
     return !this.#isClosed && this.#frame.connection === connection;
+  }
+
+  /** Like `#isCurrent`, but also reports why nothing is published. */
+  #checkCurrent(send: Pick<PreparedSend, 'id' | 'connection'>): boolean {
+    return this.#isCurrent(send) || this.#postClusterChange(send.id);
+  }
+
+  #postClusterChange(id: string): false {
+    const { l10n } = this.#deps.formSchemas;
+    const message = l10n.t(
+      'No message was published, because the cluster was switched or restarted. Check which cluster is selected, and try again.',
+    );
+    this.#postProblems(id, [{ field: null, message }]);
+    return false;
   }
 
   async #startSchedule(request: SendRequest): Promise<void> {
     const { id, draft } = request;
     const prepared = await this.#prepare(id, draft);
     const intervalMs = prepared?.plan.intervalMs;
-    if (prepared === undefined || intervalMs === undefined || this.#schedule !== undefined) return;
-    if (!this.#isCurrent(prepared)) return;
-    const { profile } = prepared.connection.service;
-    let total: PublishResult | undefined;
-    const runner: PublishSchedule = new PublishSchedule({
+    if (prepared === undefined || intervalMs === undefined || this.#schedule.isRunning) return;
+    if (!this.#checkCurrent(prepared)) return;
+    const { service } = prepared.connection;
+    this.#schedule.start({
+      id,
+      draft,
       intervalMs,
-      stopAfter: draft.stopAfter,
-      send: async () => {
-        const result = await this.#send(prepared, request, total !== undefined);
+      profile: service.profile,
+      send: async (isRepeat) => {
+        const result = await this.#send(prepared, request, isRepeat);
         if (result === undefined) return undefined;
-        if ('problem' in result) {
-          this.#postProblems(id, [{ field: null, message: result.problem }]);
-          return undefined;
-        }
-        const send = await withIsrShortage(prepared.connection.service, result.send);
-        total = total === undefined ? send : mergePublishResults(total, send);
-        this.#deps.publishHistory.add(profile, total, { isFinished: false });
-        const sent = total.partitions.reduce((sum, { count }) => sum + count, 0);
-        if (this.#schedule?.runner === runner) {
-          this.#schedule = { runner, status: { ...this.#schedule.status, sent } };
-          this.#postSchedule();
-        }
-        return send;
+        if ('send' in result) return await withIsrShortage(service, result.send);
+        this.#postProblems(id, [{ field: null, message: result.problem }]);
+        return undefined;
       },
-      ended: () => {
-        if (this.#schedule?.runner !== runner) return;
+      onEnded: (total) => {
         this.#advisor.ids.postNext(prepared);
-        // Post the history before the schedule is cleared, so that the form shows how many records were sent
-        // and why the schedule ended.
         if (total === undefined) this.#postHistory(id);
-        else this.#deps.publishHistory.add(profile, total);
-        this.#endSchedule();
+        else this.#deps.publishHistory.add(service.profile, total);
       },
-      every: this.#deps.every,
     });
-    this.#schedule = { runner, status: { id, topic: draft.topic, intervalMs, sent: 0, isStopping: false } };
-    this.#postSchedule();
-    const activity = { kind: 'schedule', topic: draft.topic, interval: intervalMs } as const;
-    this.#deps.activities.add(activityId, activity, () => this.#stopSchedule());
-    runner.start();
-  }
-
-  /** Stops the schedule. It ends when its last send completes. */
-  #stopSchedule(): void {
-    this.#schedule?.runner.stop();
-    if (this.#schedule === undefined) return;
-    const { runner, status } = this.#schedule;
-    this.#schedule = { runner, status: { ...status, isStopping: true } };
-    this.#postSchedule();
-  }
-
-  #endSchedule(): void {
-    if (this.#schedule === undefined) return;
-    this.#schedule = undefined;
-    void this.#advisor.ids.counters.save();
-    this.#deps.activities.remove(activityId);
-    this.#postSchedule();
   }
 
   async #createTopic(name: string): Promise<void> {
@@ -397,10 +369,6 @@ export class PublishSession implements ViewSession {
 
   #postProblems(id: string, problems: readonly DraftProblem[]): void {
     this.#frame.post({ type: 'draftProblems', id, problems });
-  }
-
-  #postSchedule(): void {
-    this.#frame.post({ type: 'schedule', schedule: this.#schedule?.status ?? null });
   }
 
   #postHistory(finished: string | null): void {

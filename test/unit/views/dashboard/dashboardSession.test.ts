@@ -635,6 +635,7 @@ describe('DashboardSession', () => {
       load();
       await pending;
       assert.deepEqual([other.topics.get(topic), ticks.length], [[10, 20, 30], 0], type);
+      assert.match(JSON.stringify(last('draftProblems')), new RegExp(`"id":"${type}".*cluster was switched`));
     }
   });
 
