@@ -1,5 +1,13 @@
 /** Helpers for group members that several views share. */
+import { BoundedMap } from '../../base/boundedMap.ts';
+import { addTo } from '../../base/multimap.ts';
 import type { GroupDetail, GroupMember } from '../model.ts';
+
+const maxNumberedMembers = 10_000;
+/** By member ID, which contains a UUID. All views and dialogs of a process must show the same numbers. */
+const memberNumbers = new BoundedMap<string, { readonly name: string; readonly number: number }>(
+  maxNumberedMembers,
+);
 
 /**
  * Returns true if an admin can remove the member. Kafka allows it for members that use the classic protocol,
@@ -16,18 +24,39 @@ export function getMemberName({ program, clientId, memberId }: GroupMember): str
 }
 
 /**
- * Maps member IDs to display names: the program or client ID, plus a number if several members share it.
- * Numbers follow the order of member IDs, so they are stable while the membership is unchanged.
+ * Maps member IDs to display names: the program or client ID, plus a number if several members share it. A
+ * member keeps its number, and a new one gets the lowest free number.
  */
 export function assignMemberNames(members: readonly GroupMember[]): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
-  const sorted = [...members].sort((a, b) => (a.memberId < b.memberId ? -1 : 1));
-  for (const member of sorted) {
-    const name = getMemberName(member);
-    const duplicates = sorted.filter((other) => getMemberName(other) === name);
-    names.set(member.memberId, duplicates.length === 1 ? name : `${name} #${duplicates.indexOf(member) + 1}`);
+  const idsByName = new Map<string, string[]>();
+  for (const member of members) addTo(idsByName, getMemberName(member), member.memberId);
+  for (const [name, memberIds] of idsByName) {
+    for (const [number, memberId] of assignNumbers(name, memberIds.sort())) {
+      memberNumbers.set(memberId, { name, number });
+      names.set(memberId, memberIds.length === 1 ? name : `${name} #${number}`);
+    }
   }
   return names;
+}
+
+/** Returns the member ID for each number. */
+function assignNumbers(name: string, memberIds: readonly string[]): ReadonlyMap<number, string> {
+  const owners = new Map<number, string>();
+  const newcomers: string[] = [];
+  // A member's name changes when its program is identified. It must not displace a member with that name.
+  const isRenamed = (memberId: string): number => Number(memberNumbers.get(memberId)?.name !== name);
+  for (const memberId of memberIds.toSorted((a, b) => isRenamed(a) - isRenamed(b))) {
+    const number = memberNumbers.get(memberId)?.number;
+    if (number === undefined || owners.has(number)) newcomers.push(memberId);
+    else owners.set(number, memberId);
+  }
+  let next = 1;
+  for (const memberId of newcomers) {
+    while (owners.has(next)) next++;
+    owners.set(next, memberId);
+  }
+  return owners;
 }
 
 /**

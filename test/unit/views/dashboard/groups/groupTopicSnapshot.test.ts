@@ -238,6 +238,19 @@ describe('group members', () => {
     assert.deepEqual(Object.fromEntries(names), { a: 'app #1', b: 'app #2', c: 'other', d: 'd' });
   });
 
+  it("keeps a consumer's number while others join, leave and are identified", () => {
+    const name = (...members: readonly GroupMember[]) => Object.fromEntries(assignMemberNames(members));
+    const [first, second, third, fourth] = ['m9', 'm5', 'm1', 'm0'].map((id) => member(id, 'app'));
+    assert.ok(first && second && third && fourth);
+    assert.deepEqual(name(first), { m9: 'app' });
+    assert.deepEqual(name(second, first), { m9: 'app #1', m5: 'app #2' });
+    assert.deepEqual(name(third, second, first), { m9: 'app #1', m5: 'app #2', m1: 'app #3' });
+    assert.deepEqual(name(third, second), { m5: 'app #2', m1: 'app #3' });
+    const identified = [second, third].map((known) => ({ ...known, program: 'shop' }));
+    assert.deepEqual(name(...identified, fourth), { m5: 'shop #2', m1: 'shop #3', m0: 'app' });
+    assert.deepEqual(name(...identified, { ...fourth, program: 'shop' }).m0, 'shop #1');
+  });
+
   it('emits events when members join and leave, with a program that is identified later', () => {
     const changes = diffMembers(
       [member('a', 'one'), member('b', 'two')],
