@@ -221,6 +221,8 @@ describe('the commands of findings and of the cluster file', function () {
     );
     await waitForMatch(() => editor.readFile('.eddy/compose.override.yaml'), /^ {2}kafka:/m);
     await page.locator('.notification-toast', { hasText: 'The schema registry will be off' }).waitFor();
+    await page.locator('.notification-toast').getByRole('button', { name: 'Apply Cluster File…' }).click();
+    assert.match(await closeDialog(page, 'Cancel'), /Apply .*cluster\.json to the embedded cluster/);
   });
 
   // @checks eddy.project.apply

@@ -56,7 +56,7 @@ export async function importFromCompose(
   const report = project.describeImport(root, result, vscode.l10n);
   void notifyImported({ ...report, warnings: report.warnings.concat(imported.unservedWarning ?? []) });
   warnOfRegistryLoss(local, source.folder, result.content);
-  await startCluster(source.folder);
+  await startCluster(local, source.folder);
 }
 
 function toComposeFile(resource: unknown): ComposeFile | undefined {
@@ -121,7 +121,7 @@ async function notifyImported(report: ImportReport): Promise<void> {
   if (choice === copy && command !== undefined) await copyWithStatus(command);
 }
 
-async function startCluster(folder: vscode.WorkspaceFolder): Promise<void> {
+async function startCluster(local: LocalCluster, folder: vscode.WorkspaceFolder): Promise<void> {
   const usedFolder = findClusterFileFolder() ?? folder;
   if (usedFolder.index !== folder.index) {
     const message = vscode.l10n.t(
@@ -131,6 +131,16 @@ async function startCluster(folder: vscode.WorkspaceFolder): Promise<void> {
     );
     return void showNotice('warning', message);
   }
+  if (local.control !== undefined) void offerApply();
   // A cluster that already has data shows the imported file as pending changes.
   await runCommand('eddy.cluster.start');
+}
+
+/** A button closes its notification, so this one is separate from the one with the Compose command. */
+async function offerApply(): Promise<void> {
+  const message = vscode.l10n.t(
+    'The running cluster keeps its address and topics until you apply the imported file. Apply it before you start your services.',
+  );
+  const apply = vscode.l10n.t('Apply Cluster File…');
+  if ((await showNotice('warning', message, apply)) === apply) await runCommand('eddy.project.apply');
 }

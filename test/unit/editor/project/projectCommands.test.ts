@@ -76,6 +76,20 @@ describe('the project commands', () => {
       assert.deepEqual(execute.mock.calls[0]?.arguments, ['eddy.cluster.start']);
     });
 
+    it('offers to apply the file only to a cluster that is already running', async () => {
+      const execute = mock.method(commands, 'executeCommand', async () => {});
+      const isApplied = () =>
+        execute.mock.calls.some((call) => call.arguments.at(0) === 'eddy.project.apply');
+      user.selects = 'Apply Cluster File…';
+      await run();
+      assert.equal(isApplied(), false);
+      rmSync(join(root, '.eddy'), { recursive: true });
+      await run([], { control: {} });
+      await new Promise(setImmediate);
+      assert.match(user.messages.join(), /The running cluster keeps its address/);
+      assert.equal(isApplied(), true);
+    });
+
     it('lists only the Compose files with Kafka if there are several', async () => {
       writeFileSync(join(root, 'compose.test.yaml'), kafkaService);
       writeFileSync(join(root, 'compose.db.yaml'), 'services:\n  db:\n    image: postgres\n');
