@@ -32,7 +32,7 @@ export function createRetryHeaderStage({
     }
     if (retryHeaders === 'removeIfSentBack') {
       const text = l10n.t(
-        'The retry_topic-* headers of dead letters are removed, so that their retries start again.',
+        'The retry and error headers of dead letters are removed, so that their retries start again.',
       );
       onWarning({ kind: 'note', line, text });
     }

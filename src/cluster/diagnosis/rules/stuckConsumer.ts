@@ -101,9 +101,7 @@ export const stuckConsumer: Rule<StuckEvidence> = {
     const message = sentences.filter(Boolean).join(' ');
     const fix = blamesMessage
       ? describeFix(subject, l10n)
-      : l10n.t(
-          "Look for the error in the consumer's log. Eddy has no evidence that the message is the cause.",
-        );
+      : l10n.t("Check the consumer's log. Skip the message only if the consumer fails on it.");
     return { label: l10n.t('stuck on a message'), message, fix };
   },
 };

@@ -20,7 +20,14 @@ export function checkMessage(
   if (shape === undefined) return fromCode;
   if (isAbsentFromTraffic(message, shape, payloads)) {
     // All types of a topic pass through the same deserializers, so the encodings still apply.
-    const encodings = { ...shape, types: [], fieldTypes: new Map(), requiredHeaders: [], requiresKey: false };
+    const encodings = {
+      ...shape,
+      types: [],
+      fieldTypes: new Map(),
+      fieldPresence: new Map(),
+      requiredHeaders: [],
+      requiresKey: false,
+    };
     return [...fromCode, ...compareShape(message, encodings)];
   }
   // A field that the application sends is no mistake, even if the listeners ignore it.

@@ -5,7 +5,7 @@
 import { findSimilarName } from '../../../base/findSimilarName.ts';
 import { type JsonNode, type JsonObject, printJson } from '../../schema/exactJson.ts';
 import { jsonSchemaType } from '../../schema/jsonSchema/values.ts';
-import { createTypeFix, type ShapeFix, type ShapeWarning } from './compareShape.ts';
+import { createRenameFix, createTypeFix, type ShapeFix, type ShapeWarning } from './compareShape.ts';
 import type { DeclaredPayload, PayloadSchema } from './declaredPayload.ts';
 import { findExpectedText, violatesFormat } from './findExpectedText.ts';
 import { isTime } from './sampleTime.ts';
@@ -134,7 +134,7 @@ function checkObject(node: JsonObject, parent: OwnedField, schema: PayloadSchema
     if (type === true) return [];
     const path = toPath(name);
     if (type === false) {
-      const fix = createRenameFix(name, Object.keys(properties), node);
+      const fix = findRenameFix(name, Object.keys(properties), node);
       return [{ field: 'value', template: unknownFieldTemplate, values: [path, owner], fix }];
     }
     if (value.type !== 'null' || allowsNull(type)) missing.delete(declaredName);
@@ -153,17 +153,12 @@ function allowsNull(schema: PayloadSchema): boolean {
   );
 }
 
-function createRenameFix(
+function findRenameFix(
   name: string,
   names: readonly string[],
   { members }: JsonObject,
 ): ShapeFix | undefined {
   const similar = findSimilarName(name, names)?.name;
   if (similar === undefined || members.some((member) => member.name.value === similar)) return undefined;
-  const pattern = new RegExp(`${JSON.stringify(name).replace(/[^\w\s"]/g, '\\$&')}(?=\\s*:)`);
-  return {
-    template: 'Change it to {0}',
-    values: [similar],
-    apply: (text) => ({ ...text, value: text.value.replace(pattern, () => JSON.stringify(similar)) }),
-  };
+  return createRenameFix(name, similar);
 }

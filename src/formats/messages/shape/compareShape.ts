@@ -3,6 +3,7 @@
  * consumers fail, so each one is reported, with a fix where one is known.
  */
 
+import { findSimilarName } from '../../../base/findSimilarName.ts';
 import { decodeWithFormat } from '../../kafkaFile/formats.ts';
 import { escapeTemplate } from '../../kafkaFile/literal.ts';
 import type { ProducerText } from '../../kafkaFile/producerText.ts';
@@ -98,7 +99,7 @@ function compareWithType(message: MessageToSend, topic: TopicShape): readonly Sh
   const valueWarnings = checkEncoding(message, 'value', shape);
   return [
     ...keyWarnings,
-    ...(valueWarnings.length > 0 ? valueWarnings : checkFieldTypes(message.value, shape)),
+    ...(valueWarnings.length > 0 ? valueWarnings : checkFields(message.value, shape)),
     ...checkHeaders(message, shape),
   ];
 }
@@ -220,14 +221,60 @@ function checkHeaders({ headers = [] }: MessageToSend, shape: TopicShape): reado
 }
 
 /** Values with a schema are skipped, because their encoder has already checked them. */
-function checkFieldTypes(value: Uint8Array, { encodings, fieldTypes }: TopicShape): readonly ShapeWarning[] {
+function checkFields(value: Uint8Array, shape: TopicShape): readonly ShapeWarning[] {
+  const { encodings } = shape;
   const unpacked =
     encodings.value === 'format:msgpack' ? decodeWithFormat(value, { name: 'msgpack' }) : undefined;
   if (encodings.value !== 'json' && unpacked === undefined) return [];
-  const warnings = new Map<string, ShapeWarning>();
-  for (const field of listValueFields({
+  const fields = listValueFields({
     value: unpacked && 'value' in unpacked ? Buffer.from(unpacked.value) : value,
-  })) {
+  });
+  return [...checkFieldNames(fields, shape), ...checkFieldTypes(fields, shape)].slice(0, maxFieldWarnings);
+}
+
+/** A missing or an unknown field alone is often intended, so only a similar pair is reported. */
+function checkFieldNames(
+  fields: readonly JsonField[],
+  { fieldPresence }: TopicShape,
+): readonly ShapeWarning[] {
+  const unknown = fields.filter(({ path }) => !fieldPresence.has(path) && !path.endsWith('[]'));
+  if (unknown.length === 0) return [];
+  const present = new Set(fields.map(({ path }) => path));
+  const missing = new Set(
+    [...fieldPresence.keys()].filter((path) => fieldPresence.get(path) === 'all' && !present.has(path)),
+  );
+  const warnings: ShapeWarning[] = [];
+  for (const { path, name } of unknown) {
+    const parent = path.slice(0, path.length - name.length);
+    const siblings = [...missing].filter((other) => other.startsWith(parent));
+    const similar = findSimilarName(
+      name,
+      siblings.map((other) => other.slice(parent.length)),
+    )?.name;
+    if (similar === undefined) continue;
+    missing.delete(parent + similar);
+    warnings.push({
+      field: 'value',
+      template: 'The value has the field {0}, but the other messages have {1} instead.',
+      values: [path, parent + similar],
+      fix: createRenameFix(name, similar),
+    });
+  }
+  return warnings;
+}
+
+export function createRenameFix(name: string, similar: string): ShapeFix {
+  const pattern = new RegExp(`${JSON.stringify(name).replace(/[^\w\s"]/g, '\\$&')}(?=\\s*:)`);
+  return {
+    template: 'Change it to {0}',
+    values: [similar],
+    apply: (text) => ({ ...text, value: text.value.replace(pattern, () => JSON.stringify(similar)) }),
+  };
+}
+
+function checkFieldTypes(fields: readonly JsonField[], { fieldTypes }: TopicShape): readonly ShapeWarning[] {
+  const warnings = new Map<string, ShapeWarning>();
+  for (const field of fields) {
     const { path, node } = field;
     const expected = fieldTypes.get(path);
     if (expected === undefined || node.type === 'null' || node.type === expected || warnings.has(path))
@@ -240,7 +287,7 @@ function checkFieldTypes(value: Uint8Array, { encodings, fieldTypes }: TopicShap
       fix: createTypeFix(field, expected),
     });
   }
-  return [...warnings.values()].slice(0, maxFieldWarnings);
+  return [...warnings.values()];
 }
 
 /**

@@ -27,6 +27,7 @@ export function selectTypeShape(
     ...topic,
     example: (own ?? topic).example,
     fieldTypes: new Map(),
+    fieldPresence: new Map(),
     requiredHeaders: types.length > 1 ? topic.requiredHeaders : [],
   };
 }

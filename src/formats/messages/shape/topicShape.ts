@@ -36,6 +36,8 @@ export interface TopicShape {
   readonly requiredHeaders: readonly string[];
   /** The types of the value's fields, by paths such as `items[].price`. */
   readonly fieldTypes: ReadonlyMap<string, JsonType>;
+  /** The path of each field that any value has, and whether all values have it. */
+  readonly fieldPresence: ReadonlyMap<string, 'all' | 'some'>;
   /** The example with the IDs of the message that it copies. */
   readonly copy?: ProducerText;
   /** The IDs in `copy`. */
@@ -109,6 +111,7 @@ export function summarizeShape(records: readonly ReceivedRecord[], example: Prod
     return encodings.size === 1 ? [...encodings][0] : undefined;
   };
   const headerNames = new Set(withValue[0]?.headers.map(({ key }) => key));
+  const fieldsByValue = withValue.map(listValueFields);
   return {
     sampleSize: records.length,
     example,
@@ -121,7 +124,8 @@ export function summarizeShape(records: readonly ReceivedRecord[], example: Prod
         withValue.every(({ headers }) => headers.some(({ key }) => key === name)),
     ),
     varyingHeaders: [...headerNames].filter((name) => countHeaderValues(withValue, name) > 1),
-    fieldTypes: findCommonFieldTypes(withValue),
+    fieldTypes: findCommonFieldTypes(fieldsByValue.flat()),
+    fieldPresence: findFieldPresence(fieldsByValue),
   };
 }
 
@@ -179,15 +183,22 @@ export function listValueFields({
 }
 
 /** Null is ignored, because any field may be optional. */
-function findCommonFieldTypes(records: readonly ReceivedRecord[]): ReadonlyMap<string, JsonType> {
+function findCommonFieldTypes(fields: readonly JsonField[]): ReadonlyMap<string, JsonType> {
   const types = new Map<string, JsonType>();
   const varying = new Set<string>();
-  for (const { path, node } of records.flatMap(listValueFields)) {
+  for (const { path, node } of fields) {
     if (node.type === 'null') continue;
     if ((types.get(path) ?? node.type) !== node.type) varying.add(path);
     types.set(path, node.type);
   }
   return new Map([...types].filter(([path]) => !varying.has(path)));
+}
+
+function findFieldPresence(fieldsByValue: readonly (readonly JsonField[])[]): TopicShape['fieldPresence'] {
+  const counts = new Map<string, number>();
+  for (const fields of fieldsByValue)
+    for (const path of new Set(fields.map(({ path }) => path))) counts.set(path, (counts.get(path) ?? 0) + 1);
+  return new Map([...counts].map(([path, count]) => [path, count === fieldsByValue.length ? 'all' : 'some']));
 }
 
 /** Returns the shape of the whole topic, and then that of each message type. */

@@ -66,7 +66,7 @@ describe('stuck-consumer', () => {
     const scenario = caughtUp('kafkajs').publish(1);
     repeat(5, () => scenario.fetch(24).run(4));
     assert.match(findOnly(scenario, 'stuck-consumer').message, /received the message 5 times\.$/);
-    assert.doesNotMatch(findOnly(scenario, 'stuck-consumer').fix, /skip/i);
+    assert.match(findOnly(scenario, 'stuck-consumer').fix, /log\. Skip the message only if/);
   });
 
   it('counts the uncommitted messages before a differing one', () => {

@@ -84,6 +84,33 @@ function warningsOf(text: ProducerText, shape: TopicShape): readonly ShapeWarnin
 
 const localize = ({ template, values }: ShapeWarning): string => englishLocalizer.t(template, ...values);
 
+describe('a misspelt field', () => {
+  const values = [
+    { price: 1, status: 'NEW', note: 'a', buyer: { email: 'a' }, items: [{ count: 1 }] },
+    { price: 2, status: null, state: 1, buyer: { email: 'b' }, items: [{ count: 2 }] },
+  ];
+  const compare = async (value: object) =>
+    compareShape(
+      { value: Buffer.from(JSON.stringify(value)) },
+      await load(values.map((recent, offset) => record(offset, { key: null, value: recent }))),
+    );
+
+  it('is reported at any depth, with a fix', async () => {
+    const warnings = await compare({ pirce: 1, Status: 'NEW', buyer: { emial: 'c' }, items: [{ cuont: 1 }] });
+    assert.deepEqual(
+      warnings.map(({ values: [path, expected] }) => `${path} ${expected}`),
+      ['pirce price', 'Status status', 'buyer.emial buyer.email', 'items[].cuont items[].count'],
+    );
+    const { example } = await load(orders);
+    assert.equal(warnings[0]?.fix?.apply({ ...example, value: '{"pirce": 1}' }).value, '{"price": 1}');
+  });
+
+  it('is not assumed for a field that is only missing, only new, optional or in another object', async () => {
+    for (const value of [{}, { total: 1 }, { price: 1, prices: [] }, { ntoe: 'a' }, { emial: 'c' }])
+      assert.deepEqual(await compare(value), [], JSON.stringify(value));
+  });
+});
+
 describe('the text null among JSON values', () => {
   it('gets a warning that explains how to publish a tombstone', async () => {
     const shape = await load(orders);
