@@ -1,4 +1,4 @@
-/** The host side of the dashboard's header. Reports the conditions of an Eddy cluster that affect every view. */
+/** Reports the conditions of an Eddy cluster that affect every view, for the header of the dashboard. */
 import type { Fault, NodeStatus } from '../../cluster/server/control.ts';
 import type { NodeControl, ServiceStatus } from '../../services/clusters/embedded/clusterControl.ts';
 import type { DashboardFrame, ViewSession } from './viewSession.ts';

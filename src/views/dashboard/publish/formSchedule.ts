@@ -1,4 +1,4 @@
-/** Runs the schedule of the Publish form, and reports its status to the page and the background activities. */
+/** Runs the schedule of the Publish form, and reports its status to the page and the activities. */
 
 import type { ClusterProfile } from '../../../client/model.ts';
 import { PublishSchedule } from '../../../client/produce/publishSchedule.ts';
