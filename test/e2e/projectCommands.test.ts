@@ -214,6 +214,12 @@ describe('the commands of findings and of the cluster file', function () {
     await page
       .locator('.quick-input-list .monaco-list-row', { hasText: /orderCreated.*Partitions: 1/ })
       .waitFor();
+    // Enter accepts nothing while the filter has no match, and shows the list again.
+    const filter = page.locator('.quick-input-box input');
+    await filter.fill('ordrs');
+    await filter.press('Enter');
+    await waitForEqual(() => filter.inputValue(), '');
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'orderCreated' }).waitFor();
     await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
     await waitForMatch(
       () => editor.readFile(clusterFilePath),
@@ -247,5 +253,22 @@ describe('the commands of findings and of the cluster file', function () {
     assert.deepEqual(await listTopics(), ['payments']);
     const { brokers } = await editor.withAdmin((admin) => admin.describeCluster());
     assert.equal(brokers.length, 1);
+  });
+
+  it("merges the cluster's changes, and keeps an edit that is not applied yet", async () => {
+    const topics = { payments: { partitions: 2, configs: { 'retention.ms': 60_000, 'segment.ms': 90_000 } } };
+    const configEntries = [{ name: 'segment.ms', value: '120000' }];
+    const resources = [{ type: kafkajs.ConfigResourceTypes.TOPIC, name: 'payments', configEntries }];
+    await editor.withAdmin(async (admin) => {
+      await admin.alterConfigs({ validateOnly: false, resources });
+      await admin.createPartitions({ topicPartitions: [{ topic: 'payments', count: 4 }] });
+    });
+    editor.writeFile(clusterFilePath, JSON.stringify({ ...readClusterFile(), topics }));
+    await runCommand(editor.page, 'Eddy: Save Cluster as Project File');
+    await closeDialog(editor.page, 'Merge');
+    await editor.page.locator('.notification-toast', { hasText: 'from the cluster, in payments' }).waitFor();
+    const merged =
+      /pending segment\.ms of topic payments.*"partitions": 4.*"retention\.ms": 60000.*"segment\.ms": 90000/s;
+    assert.match(editor.readFile(clusterFilePath), merged);
   });
 });
