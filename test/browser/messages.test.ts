@@ -54,7 +54,9 @@ describe('the Messages view', function () {
     await page.getByText('messages searched: 120').waitFor();
     await page.locator('#step-0').click();
     await page.getByRole('button', { name: 'Trace key in all topics' }).click();
-    await page.locator('#step-2', { hasText: /\+7 ms\s*stock-orders\s*stock-service\s*key/ }).waitFor();
+    await page
+      .locator('#step-2', { hasText: /possibly unrelated\s*stock-orders\s*stock-service\s*key/ })
+      .waitFor();
     await capture(page, 'trace');
     await page.locator('#step-0').click();
     await page.keyboard.press('ArrowDown');

@@ -339,5 +339,7 @@ function testDescribeAndTrace(): void {
     const { untrustedSteps } = await mcp.call('trace', { value: 77, in: 'value.crateId' });
     const [first, second] = untrustedSteps;
     assert.deepEqual([untrustedSteps.length, first.topic, second.isPossiblyUnrelated], [30, 'crates', true]);
+    const byKey = await mcp.call('trace', { value: 77, in: 'key', originTopic: 'sensors' });
+    assert.equal(byKey.untrustedSteps.at(-1).isPossiblyUnrelated, undefined);
   });
 }

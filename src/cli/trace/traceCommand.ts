@@ -94,5 +94,13 @@ function listNotes(
     notes.push(
       'The value matched in different fields. To follow one of them, add --key, --header or --field.',
     );
+  if (
+    request.originTopic === undefined &&
+    steps.length > 0 &&
+    steps.every((step) => step.isPossiblyUnrelated)
+  )
+    notes.push(
+      'The number can identify something else in each topic. To name its topic, add --origin-topic.',
+    );
   return notes;
 }

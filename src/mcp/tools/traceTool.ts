@@ -32,6 +32,7 @@ export const traceTool = defineTool({
       .regex(/^(key|(value|headers)\..+)$/, 'Expected key, value.FIELD or headers.NAME')
       .optional()
       .describe('Where the value is from, to avoid chance matches: key, value.orderId or headers.traceId'),
+    originTopic: nameArgument.optional().describe('The topic of that key or id'),
     topics: z.array(nameArgument).min(1).max(100).optional().describe('Names or * patterns'),
     deliveries: deliveriesArgument,
   }),
@@ -39,7 +40,8 @@ export const traceTool = defineTool({
   async run(args, { clusters, root, signal }) {
     const cluster = await clusters.get(args.cluster);
     const { createDecoder, problems } = await loadDecoders(cluster, root);
-    const request = { value: String(args.value), origin: toOrigin(args.in), topics: args.topics };
+    const { originTopic, topics: patterns } = args;
+    const request = { value: String(args.value), origin: toOrigin(args.in), originTopic, topics: patterns };
     const options = { createDecoder, signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]) };
     const { steps, scanned, topics, gaps, resume } = await traceValue(cluster.service, request, options);
     const notes = [...problems, ...describeTraceGaps(gaps, englishLocalizer)];

@@ -47,19 +47,20 @@ describe('several topics in the terminal', () => {
   }
 
   it('prints the timeline of a key, with the time between the steps', async () => {
-    const args = ['trace', '13', '--key', '--topic', orders, '--topic', payments];
+    const args = ['trace', '13', '--key', '--origin-topic', orders, '--topic', orders, '--topic', payments];
     const result = await run(args);
     assert.deepEqual(
       outputLines(result).map((line) => line.split('\t').slice(1, 4)),
       [
         ['-', 'key', orders],
-        ['+40 ms', 'key', payments],
+        ['-', 'key (possibly unrelated)', payments],
         ['+1.5 s', 'key', orders],
       ],
     );
     assert.equal(result.stderr, 'eddy: matches: 3, messages searched: 6, topics: 2\n');
     const steps = (await runJson(...args)).map(({ elapsedMs, key }) => `${elapsedMs} ${key}`);
-    assert.deepEqual(steps, ['null 13', '40 13', '1500 13']);
+    assert.deepEqual(steps, ['null 13', 'null 13', '1540 13']);
+    assert.match((await run(['trace', '13', '--key', '--topic', orders])).stderr, /add --origin-topic/);
   });
 
   it('reports what a trace did not search', async () => {

@@ -94,7 +94,8 @@ export class PathTracker {
   }
 
   #addTrace(trace: TraceState | null): void {
-    const messages = (trace?.steps ?? []).map(({ record: { topic, partition, offset }, publisher }) => ({
+    const certainSteps = (trace?.steps ?? []).filter((step) => !step.isPossiblyUnrelated);
+    const messages = certainSteps.map(({ record: { topic, partition, offset }, publisher }) => ({
       topic,
       partition,
       offset,

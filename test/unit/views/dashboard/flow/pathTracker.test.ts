@@ -15,10 +15,11 @@ const missed: GroupDelivery = { ...committed, state: 'skipped', count: 0 };
 const waiting: GroupDelivery = { ...committed, state: 'waiting', count: 0 };
 const forgotten: GroupDelivery = { ...committed, count: undefined, gap: 'beyondHistory' };
 
-function trace(length = 1): PathTracker {
+function trace(length = 1, isPossiblyUnrelated = false): PathTracker {
   const tracker = new PathTracker();
   const steps = Array.from({ length }, (_, offset) => ({
     record: { topic: 'orders', partition: 0, offset },
+    isPossiblyUnrelated,
   }));
   tracker.observe({ type: 'trace', trace: { value: 'order-1', steps } } as unknown as DashboardUpdate);
   return tracker;
@@ -49,6 +50,12 @@ describe('PathTracker', () => {
     'uses the offset if the delivery is unknown': [[waiting, forgotten], true],
   };
   for (const [title, [deliveries, expected]] of Object.entries(cases)) {
+    it('marks no path for a possibly unrelated step', () => {
+      const hasTopic = (tracker: PathTracker) =>
+        tracker.find(graph, [])?.nodeIds.includes('topic:orders') ?? false;
+      assert.deepEqual([hasTopic(trace()), hasTopic(trace(1, true))], [true, false]);
+    });
+
     it(title, async () => {
       const tracker = trace();
       for (const delivery of deliveries) await refresh(tracker, () => delivery);

@@ -18,7 +18,7 @@ describe('MessageTrace', () => {
       record(0, { timestamp: 100, key: '13', value: { source: null, id: 13 } }),
       record(0, { topic: 'payment-orders', timestamp: 120, key: '13', value: 'paid' }),
       record(0, { topic: 'stock-orders', timestamp: 124, key: null, value: { orderId: 13 } }),
-      record(1, { timestamp: 124, key: '13' }),
+      record(1, { timestamp: 124, key: '13', value: { orderId: 13 } }),
       record(2, { timestamp: 130, key: '14', value: { customerId: 13 } }),
     ]);
     await page.read('orders');
@@ -36,8 +36,8 @@ describe('MessageTrace', () => {
       trace()?.steps.map((step) => [step.publisher, step.elapsedMs, step.matchedIn]),
       [
         ['orders-app', null, 'key'],
-        ['payment-orders-app', 20, 'key'],
-        ['stock-orders-app', 4, 'value.orderId'],
+        ['payment-orders-app', null, 'key'],
+        ['stock-orders-app', 24, 'value.orderId'],
         ['orders-app', 0, 'key'],
       ],
     );
