@@ -290,8 +290,8 @@ export interface TimedOffset extends TopicPartition {
 export interface MemberIdentity {
   readonly memberId?: string | undefined;
   readonly groupInstanceId?: string | undefined;
-  /** LeaveGroup cannot remove a dynamic KIP-848 member, so its last heartbeat is sent on its behalf. */
-  readonly leavesByHeartbeat?: boolean;
+  /** The group's type if LeaveGroup cannot remove the member. Its last heartbeat is sent on its behalf. */
+  readonly heartbeatType?: 'consumer' | 'share' | 'streams' | undefined;
 }
 
 export interface AclResource {

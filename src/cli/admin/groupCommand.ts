@@ -5,12 +5,17 @@ import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import { requireDone } from '../../client/actionResult.ts';
-import { parseResetTarget, planGroupReset, requireNoMembers } from '../../client/admin/groupOffsets.ts';
+import { parseResetTarget, planGroupReset } from '../../client/admin/groupOffsets.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import { executeGroupDeletion, planGroupDeletion } from '../../client/groups/deleteGroup.ts';
 import { executeOffsetDeletion, planOffsetDeletion } from '../../client/groups/deleteOffsets.ts';
 import type { ResetTarget } from '../../client/groups/offsetReset.ts';
+import {
+  removeStoppedMembers,
+  requireStopped,
+  type StopRequirement,
+} from '../../client/groups/requireStopped.ts';
 import { allTopics, executeOffsetReset, type ResetPlan } from '../../client/groups/resetOffsets.ts';
 import type { GroupDetail, GroupMember } from '../../client/model.ts';
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
@@ -48,6 +53,7 @@ interface GroupRequest {
   readonly to?: string | undefined;
   readonly shift?: string | undefined;
   readonly partition?: readonly string[] | undefined;
+  readonly 'assume-stopped'?: boolean | undefined;
   readonly yes?: boolean | undefined;
   readonly format: OutputFormat;
 }
@@ -60,9 +66,9 @@ const subcommands = {
   reset: {
     run: resetOffsets,
     operands: ['NAME'],
-    options: ['topic', 'all-topics', 'partition', 'to', 'shift', 'yes'],
+    options: ['topic', 'all-topics', 'partition', 'to', 'shift', 'assume-stopped', 'yes'],
   },
-  delete: { run: deleteGroup, operands: ['NAME'], options: ['topic', 'yes'] },
+  delete: { run: deleteGroup, operands: ['NAME'], options: ['topic', 'assume-stopped', 'yes'] },
 };
 
 export async function groupCommand(args: readonly string[]): Promise<number> {
@@ -72,6 +78,7 @@ export async function groupCommand(args: readonly string[]): Promise<number> {
     partition: { type: 'string', multiple: true },
     to: { type: 'string' },
     shift: { type: 'string' },
+    'assume-stopped': { type: 'boolean' },
     yes: { type: 'boolean' },
     format: { type: 'string' },
   });
@@ -141,6 +148,8 @@ async function resetOffsets(service: ClusterService, request: GroupRequest): Pro
   const info = topic === undefined ? allTopics : await requireTopic(service, topic);
   const detail = info === allTopics ? await requireGroup(service, group) : await service.describeGroup(group);
   const plan = await planGroupReset(service, detail, { topic: info, partitions, target });
+  const requirement = toRequirement(request, 'reset offsets');
+  await requireStopped(service, requirement);
   const { rows } = plan;
   if (plan.uncommitted.length > 0)
     printPreview(`Partitions without a committed offset are not shifted: ${plan.uncommitted.join(', ')}.\n`);
@@ -153,6 +162,7 @@ async function resetOffsets(service: ClusterService, request: GroupRequest): Pro
   if (info === allTopics) previewTopics(plan);
   else previewPartitions(plan);
   if (!(await confirm(`Reset the offsets of ${group}?`, request.yes))) return 1;
+  await removeStoppedMembers(service, requirement);
   const result = await executeOffsetReset(service, plan);
   // The error of `requireDone` names only the first partitions.
   if (info === allTopics && result.status === 'incomplete')
@@ -210,19 +220,17 @@ function selectTarget(request: GroupRequest): ResetTarget {
   throw new UsageError(`--shift ${shift}: expected a whole number, such as 1 or -10`);
 }
 
-async function deleteOffsets(
-  service: ClusterService,
-  { group, yes, format }: GroupRequest,
-  topic: string,
-): Promise<number> {
+async function deleteOffsets(service: ClusterService, request: GroupRequest, topic: string): Promise<number> {
+  const { group, yes, format } = request;
   const detail = await requireGroup(service, group);
   const plan = planOffsetDeletion(service, detail, topic);
   const { partitions } = plan;
   if (partitions.length === 0) throw new UsageError(`${group} has no offsets for the topic ${topic}`);
-  // Consumers of other topics can keep running.
-  if (partitions.some(({ memberId }) => memberId !== undefined)) requireNoMembers(detail, 'delete offsets');
+  const requirement = { ...toRequirement(request, 'delete offsets'), topic };
+  await requireStopped(service, requirement);
   previewDeletion({ ...detail, partitions });
   if (!(await confirm(`Delete the offsets of ${group} for ${topic}?`, yes))) return 1;
+  await removeStoppedMembers(service, requirement);
   requireDone(await executeOffsetDeletion(service, plan));
   await printResult(
     format,
@@ -247,13 +255,24 @@ async function deleteGroup(service: ClusterService, request: GroupRequest): Prom
   const { group, topic, yes, format } = request;
   if (topic !== undefined) return await deleteOffsets(service, request, topic);
   const detail = await requireGroup(service, group);
-  requireNoMembers(detail, 'delete the group');
+  const requirement = toRequirement(request, 'delete the group');
+  await requireStopped(service, requirement);
   const plan = planGroupDeletion(service, detail);
   previewDeletion(detail);
   if (!(await confirm(`Delete the group ${group}?`, yes))) return 1;
+  await removeStoppedMembers(service, requirement);
   requireDone(await executeGroupDeletion(service, plan));
   await printResult(format, [{ group, deleted: true }], `Deleted the group ${escapeUnprintable(group)}.\n`);
   return 0;
+}
+
+function toRequirement(request: GroupRequest, action: string): StopRequirement {
+  return {
+    groupId: request.group,
+    action,
+    assumesStopped: request['assume-stopped'],
+    option: '--assume-stopped',
+  };
 }
 
 async function requireGroup(service: ClusterService, group: string): Promise<GroupDetail> {

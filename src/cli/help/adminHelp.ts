@@ -33,8 +33,8 @@ ${exitCodes}`,
 export const groupHelp: CommandHelp = {
   summary: 'describe or delete a consumer group, or reset its offsets',
   usage: 'describe|reset|delete NAME [options]',
-  text: `Manages one consumer group. To list the groups, run "eddy groups". reset and delete need a group without
-active members, and confirmation after a preview.
+  text: `Manages one consumer group. To list the groups, run "eddy groups". reset and delete need a group whose
+consumers have stopped, and confirmation after a preview.
 
   --topic TOPIC             reset: the topic whose offsets are reset; delete: delete only this topic's offsets
   --all-topics              reset: every topic in which the group has an offset, to earliest, latest or a time
@@ -42,6 +42,7 @@ active members, and confirmation after a preview.
   --to earliest|latest|TIME|OFFSET
                             reset: the new position of the group
   --shift N                 reset: move the committed offsets by N instead; a negative N moves back
+  --assume-stopped          treat a silent or disconnected consumer as stopped, although it may still be running
 ${yesOption}
 ${formatOption}
 ${brokerOnlyOptions}

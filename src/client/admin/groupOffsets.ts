@@ -28,9 +28,9 @@ export function parseResetTarget(text: string, option: string, now: number): Res
 }
 
 /**
- * Returns a plan that can be executed immediately and completely.
+ * Returns a plan that covers all requested partitions.
  * @throws {UsageError} if the request does not fit the topic or the group
- * @throws {KafkaError} if the group has members, or a partition has no leader
+ * @throws {KafkaError} if a partition has no leader
  */
 export async function planGroupReset(
   service: ClusterService,
@@ -44,7 +44,6 @@ export async function planGroupReset(
     if (missing !== undefined)
       throw new UsageError(`${name} has no partition ${missing} (partition count: ${existing.length})`);
   }
-  requireNoMembers(group, 'reset offsets');
   const plan = await planOffsetReset(service, group, request);
   const { rows, leaderless } = plan;
   if (leaderless.length > 0) {
@@ -71,14 +70,4 @@ export async function planGroupReset(
       `${group.groupId} has no committed offset in ${name}-${uncommitted} to shift. Reset it to an offset instead`,
     );
   return plan;
-}
-
-/** @throws {KafkaError} the error that the coordinator would return, before the user confirms the change */
-export function requireNoMembers({ groupId, members: { length } }: GroupDetail, action: string): void {
-  if (length === 0) return;
-  const count = length === 1 ? '1 active member' : `${length} active members`;
-  throw brokerError(
-    errorCodes.NON_EMPTY_GROUP,
-    `${groupId} has ${count}. Stop its consumers before you ${action}.`,
-  );
 }

@@ -6,7 +6,6 @@ import type { AdminService } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { toKafkaError } from '../errors.ts';
 import type { GroupDetail } from '../model.ts';
-import { isRemovable } from './members.ts';
 import { evictMembers } from './removeMembers.ts';
 import { readStoppedMembers } from './stoppedMembers.ts';
 
@@ -22,9 +21,9 @@ export interface GroupWaitOptions {
   onWaiting?(wait: GroupWait): void;
 }
 
-/** The reason for a wait. If both numbers are 0, only the sessions of stopped members have yet to expire. */
+/** The reason for a wait. If both numbers are 0, a consumer has just closed its connection. */
 export interface GroupWait {
-  /** The number of members that the user must stop. */
+  /** The number of consumers that the user must stop. */
   readonly runningCount: number;
   /** The time in which a consumer that has lost contact may still rejoin. */
   readonly rejoinSeconds: number;
@@ -46,8 +45,8 @@ const membershipErrors: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Applies the change when the group is empty, and no consumer that has lost contact can still rejoin. On an
- * Eddy cluster, it removes members that have stopped.
+ * Applies the change when the group is empty, and none of its former consumers is running. On an Eddy
+ * cluster, it removes members that have stopped.
  * @throws {KafkaError} an error that is not retriable, or that lasts until the timeout
  */
 export async function changeEmptyGroup<Outcome>(
@@ -68,14 +67,19 @@ export async function changeEmptyGroup<Outcome>(
       rejoinWaitMs: coordinator.update(group),
     };
     const { memberIds, absent = [], rejoinWaitMs = 0 } = evidence;
-    const absentIds = new Set([...memberIds, ...absent.map(({ memberId }) => memberId)]);
-    const runningCount = members.filter(({ memberId }) => !absentIds.has(memberId)).length;
-    const canRemove = group.type === 'consumer' || members.every((member) => isRemovable(group, member));
+    const expiring = absent.filter(({ waitMs }) => waitMs !== undefined);
+    const runningIds = new Set([...members, ...absent].map(({ memberId }) => memberId));
+    for (const memberId of [...memberIds, ...expiring.map((item) => item.memberId)])
+      runningIds.delete(memberId);
     // No member is removed while another one must stay, because that would only cause a rebalance.
-    if (runningCount > 0 || rejoinWaitMs > 0 || !canRemove)
-      options.onWaiting?.({ runningCount, rejoinSeconds: Math.ceil(rejoinWaitMs / 1_000) });
-    else if (members.length > 0) await evictMembers(service, group, members);
-    else return await change.apply(group);
+    if (runningIds.size === 0 && rejoinWaitMs === 0) {
+      if (members.length === 0) return await change.apply(group);
+      await evictMembers(service, group, members);
+      return undefined;
+    }
+    const isOnlyClosing = absent.length > 0 && absent.every(({ state }) => state === 'closing');
+    const rejoinSeconds = isOnlyClosing ? 0 : Math.ceil(rejoinWaitMs / 1_000);
+    options.onWaiting?.({ runningCount: runningIds.size, rejoinSeconds });
     return undefined;
   };
   let outcome: Outcome | undefined;

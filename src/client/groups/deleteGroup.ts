@@ -8,7 +8,7 @@ import { localError } from '../errors.ts';
 import type { GroupDetail } from '../model.ts';
 import { createGroupPlan, createOutdatedResult, type GroupPlan } from './groupPlan.ts';
 import { evictMembers } from './removeMembers.ts';
-import { requireNoLostMembers } from './stoppedMembers.ts';
+import { requireNoAbsentConsumers } from './stoppedMembers.ts';
 
 type DeletionService = Pick<ClusterService, 'describeGroup'> & {
   readonly admin: Pick<AdminService, 'removeMembers' | 'deleteGroups'>;
@@ -32,7 +32,7 @@ export async function executeGroupDeletion(
   service: DeletionService & Pick<ClusterService, 'eddy'>,
   { groupId, topics }: GroupDeletionPlan,
 ): Promise<ActionResult> {
-  await requireNoLostMembers(service, groupId);
+  await requireNoAbsentConsumers(service, groupId);
   const { partitions } = await service.describeGroup(groupId);
   if (partitions.some(({ topic }) => !topics.includes(topic))) return createOutdatedResult(groupId);
   const error = (await service.admin.deleteGroups([groupId])).get(groupId);
@@ -49,7 +49,7 @@ export async function deleteStoppedGroups(
   service: Pick<ClusterService, 'describeGroups' | 'admin' | 'eddy'>,
   groups: readonly GroupDetail[],
 ): Promise<ActionResult> {
-  for (const { groupId } of groups) await requireNoLostMembers(service, groupId);
+  for (const { groupId } of groups) await requireNoAbsentConsumers(service, groupId);
   const previews = new Map(groups.map((group) => [group.groupId, group]));
   const current = await service.describeGroups({ groupIds: new Set(previews.keys()), omitsLag: true });
   for (const group of current) {

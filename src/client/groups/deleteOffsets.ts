@@ -11,7 +11,7 @@ import {
   getTopicOffsets,
   toOffsetsResult,
 } from './groupPlan.ts';
-import { requireNoLostMembers } from './stoppedMembers.ts';
+import { requireNoAbsentConsumers } from './stoppedMembers.ts';
 
 export interface OffsetDeletionPlan extends GroupPlan {
   readonly topic: string;
@@ -38,7 +38,7 @@ export async function executeOffsetDeletion(
   service: ClusterService,
   { groupId, topic, partitions }: OffsetDeletionPlan,
 ): Promise<ActionResult> {
-  await requireNoLostMembers(service, groupId);
+  await requireNoAbsentConsumers(service, groupId, topic);
   const group = await service.describeGroup(groupId);
   const current = getTopicOffsets(group, topic);
   const isCurrent =

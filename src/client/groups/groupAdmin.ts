@@ -11,6 +11,8 @@ import { deleteGroupsApi } from '../../formats/protocol/messages/deleteGroups.ts
 import { leaveGroupApi } from '../../formats/protocol/messages/leaveGroup.ts';
 import { offsetCommitApi } from '../../formats/protocol/messages/offsetCommit.ts';
 import { offsetDeleteApi } from '../../formats/protocol/messages/offsetDelete.ts';
+import { shareGroupHeartbeatApi } from '../../formats/protocol/messages/shareGroupHeartbeat.ts';
+import { streamsGroupHeartbeatApi } from '../../formats/protocol/messages/streamsGroupHeartbeat.ts';
 import type { MemberIdentity, PartitionResults } from '../adminService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { toPartitionResults } from '../connection/leaders.ts';
@@ -20,6 +22,11 @@ import type { PartitionOffset } from '../model.ts';
 import { Coordinator, coordinatorErrors } from './coordinator.ts';
 
 const retryLimits = { maxAttempts: 8, delayMs: 300 };
+const heartbeatApis = {
+  consumer: consumerGroupHeartbeatApi,
+  share: shareGroupHeartbeatApi,
+  streams: streamsGroupHeartbeatApi,
+};
 
 /** Identifies a commit from a non-member. Kafka accepts it only if the group is empty. */
 const noMember = { generationIdOrMemberEpoch: -1, memberId: '' };
@@ -98,15 +105,19 @@ export async function removeMembers(
     reason: reason || null,
   }));
   const codes = await withCoordinator(pool, groupId, 'Read', async (coordinator, mayHaveSucceeded) => {
-    const response = await coordinator.request(leaveGroupApi, { groupId, members: leavingMembers });
-    coordinator.check(response.errorCode);
     const isAlreadyRemoved = (code: number): boolean =>
       mayHaveSucceeded && code === errorCodes.UNKNOWN_MEMBER_ID;
-    const results = response.members.map(({ errorCode }) => errorCode);
-    for (const [index, { memberId, leavesByHeartbeat }] of members.entries()) {
-      if (leavesByHeartbeat !== true || memberId === undefined) continue;
-      const leave = { groupId, memberId, memberEpoch: -1 };
-      results[index] = (await coordinator.request(consumerGroupHeartbeatApi, leave)).errorCode;
+    let results: number[] = [];
+    if (members.length === 0 || members.some(({ heartbeatType }) => heartbeatType === undefined)) {
+      const response = await coordinator.request(leaveGroupApi, { groupId, members: leavingMembers });
+      coordinator.check(response.errorCode);
+      results = response.members.map(({ errorCode }) => errorCode);
+    }
+    for (const [index, { memberId, heartbeatType }] of members.entries()) {
+      if (heartbeatType === undefined || memberId === undefined) continue;
+      const leave = { groupId, memberId, memberEpoch: -1, endpointInformationEpoch: 0 };
+      const api = heartbeatApis[heartbeatType] as typeof streamsGroupHeartbeatApi;
+      results[index] = (await coordinator.request(api, leave)).errorCode;
     }
     return results.map((code) => (isAlreadyRemoved(code) ? errorCodes.NONE : code));
   });

@@ -43,7 +43,7 @@ export async function evictMembers(
   const identities = members.map((member) => ({
     memberId: member.memberId,
     groupInstanceId: member.groupInstanceId,
-    leavesByHeartbeat: group.type === 'consumer' && !isRemovable(group, member),
+    heartbeatType: group.type === 'classic' || isRemovable(group, member) ? undefined : group.type,
   }));
   const failures = await admin.removeMembers(group.groupId, identities);
   const failure = failures.find(({ error }) => error.name !== 'UNKNOWN_MEMBER_ID');

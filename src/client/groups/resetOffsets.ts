@@ -23,7 +23,7 @@ import {
   summarizeReset,
   type TopicReset,
 } from './offsetReset.ts';
-import { requireNoLostMembers } from './stoppedMembers.ts';
+import { requireNoAbsentConsumers } from './stoppedMembers.ts';
 
 /** Selects every existing topic in which the group has an offset. */
 export const allTopics = Symbol('allTopics');
@@ -116,7 +116,7 @@ export async function executeOffsetReset(service: ClusterService, plan: ResetPla
     return current !== undefined && current.id === id;
   };
   if (!topics.every(exists)) return createOutdatedResult(groupId);
-  await requireNoLostMembers(service, groupId);
+  await requireNoAbsentConsumers(service, groupId);
   // Kafka has no conditional commit, so the offsets are compared as late as possible.
   const group = await service.describeGroup(groupId);
   const getOffset = indexOffsets(group, topics);

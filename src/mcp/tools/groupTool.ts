@@ -7,6 +7,7 @@ import { findTopicInfo } from '../../client/connection/metadata.ts';
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import { executeOffsetDeletion, planOffsetDeletion } from '../../client/groups/deleteOffsets.ts';
 import type { ResetTarget } from '../../client/groups/offsetReset.ts';
+import { removeStoppedMembers } from '../../client/groups/requireStopped.ts';
 import { executeOffsetReset } from '../../client/groups/resetOffsets.ts';
 import { z } from '../mcpLibraries.ts';
 import { defineTool } from '../tool.ts';
@@ -23,18 +24,29 @@ export const groupTool = defineTool({
     partition: z.int().min(0).max(1e6).optional(),
     to: z.string().max(100).optional().describe('"earliest", "latest", an offset or a time'),
     shift: z.int().min(-1e9).max(1e9).optional(),
+    assumeStopped: z
+      .boolean()
+      .optional()
+      .describe('Only if the user confirms that a silent consumer has stopped'),
   }),
   annotations: { readOnlyHint: false, destructiveHint: true, openWorldHint: false },
-  async run({ action, group, topic, partition, to, shift }, { clusters }) {
+  async run({ action, group, topic, partition, to, shift, assumeStopped }, { clusters }) {
     if (action === 'delete' && (partition ?? to ?? shift) !== undefined)
       throw new Error('delete applies to the whole topic. Remove partition, to and shift.');
     const { service } = await clusters.get();
     const { bootstrapServers } = service.profile;
     const detail = await service.describeGroup(group);
+    const requirement = {
+      groupId: group,
+      action: `${action} offsets`,
+      assumesStopped: assumeStopped,
+      option: 'assumeStopped',
+    };
     if (action === 'delete') {
       const deletion = planOffsetDeletion(service, detail, topic);
       if (deletion.partitions.length === 0)
         throw new Error(`${group} has no offsets for the topic ${topic}.`);
+      await removeStoppedMembers(service, { ...requirement, topic });
       requireDone(await executeOffsetDeletion(service, deletion));
       const deletedPartitions = deletion.partitions.map((item) => item.partition);
       return { bootstrapServers, group, topic, deletedPartitions };
@@ -50,6 +62,7 @@ export const groupTool = defineTool({
       partitions,
       target: toTarget(to, shift),
     });
+    await removeStoppedMembers(service, requirement);
     requireDone(await executeOffsetReset(service, plan));
     const unshiftedPartitions = plan.uncommitted.length > 0 ? plan.uncommitted : undefined;
     return {

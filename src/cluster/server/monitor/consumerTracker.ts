@@ -145,9 +145,13 @@ export class ConsumerTracker {
     const absent: AbsentConsumer[] = [];
     for (const consumer of this.#consumers.values()) {
       if (consumer.groupId !== groupId) continue;
-      const { memberId, clientId, process } = consumer;
-      if (process !== undefined && this.#host.isProcessRunning?.(process.pid) === false)
-        this.#exited.add(process);
+      const { memberId, clientId, process, connections } = consumer;
+      if (
+        process !== undefined &&
+        connections.size === 0 &&
+        this.#host.isProcessRunning?.(process.pid) === false
+      )
+        consumer.hasStopped = true;
       const verdict = this.#judge(consumer);
       if (verdict === undefined) {
         if (this.#host.hasMember(groupId, memberId)) memberIds.push(memberId);

@@ -11,6 +11,7 @@ import { countUncommitted } from '../../../cluster/diagnosis/progress/findBlocki
 import type { Subject } from '../../../cluster/diagnosis/rule.ts';
 import { decodeLosslessText } from '../../../formats/messages/bytes.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
+import { confirmAbsentConsumers } from './confirmAbsentConsumers.ts';
 import { confirmGroupPlan } from './confirmGroupPlan.ts';
 import { withGroupWait } from './withGroupWait.ts';
 
@@ -45,11 +46,12 @@ export async function confirmSkip(
     paragraphs.push(
       l10n.t('The group received other messages with this one. Check its log to see which one failed.'),
     );
-  return await confirmGroupPlan(host, plan, {
+  const isConfirmed = await confirmGroupPlan(host, plan, {
     question: l10n.t('Skip offset {0} of {1} for {2}?', String(offset), topic, groupId),
     consequence: paragraphs.join('\n\n'),
     action: l10n.t('Skip This Message'),
   });
+  return isConfirmed && (await confirmAbsentConsumers(host, service, groupId));
 }
 
 function preview(bytes: Uint8Array | null, l10n: Localizer): string {

@@ -6,6 +6,7 @@ import {
   type GroupWaitOptions,
 } from '../../../client/groups/changeEmptyGroup.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
+import { confirmAbsentConsumers } from './confirmAbsentConsumers.ts';
 import { describeRejoinWait } from './describeRejoinWait.ts';
 import type { GroupTarget } from './groupTarget.ts';
 
@@ -18,6 +19,7 @@ export async function executeWhenEmpty<Result>(
   { service, group }: GroupTarget,
   execute: () => Promise<Result>,
 ): Promise<Result | undefined> {
+  if (!(await confirmAbsentConsumers(host, service, group))) return undefined;
   const result = await withGroupWait(host, group, (options) =>
     changeEmptyGroup<Result>(service, group, { apply: execute }, options),
   );
@@ -43,7 +45,7 @@ export async function withGroupWait<Outcome>(
     void host.notify(
       'warning',
       l10n.t(
-        'Nothing was changed, because {0} still has members. Stop its consumers and try again.',
+        'Nothing was changed, because consumers of {0} are still running. Stop them and try again.',
         groupId,
       ),
     );
@@ -58,5 +60,5 @@ function describeWait(groupId: string, { runningCount, rejoinSeconds }: GroupWai
       runningCount,
     );
   if (rejoinSeconds > 0) return describeRejoinWait(groupId, rejoinSeconds, l10n);
-  return l10n.t('The consumers of {0} have stopped. Eddy continues when their sessions time out.', groupId);
+  return l10n.t('Updating group {0}…', groupId);
 }

@@ -108,7 +108,10 @@ describe('a group whose coordinator was killed', () => {
       () => executeGroupDeletion(service, planGroupDeletion(service, group)),
       () => deleteStoppedGroups(service, [group]),
     ])
-      await assert.rejects(change, /A consumer of billing lost contact.*try again in \d+ s/);
+      await assert.rejects(
+        change,
+        /billing may still be running. shop lost its connection, and has \d+ s left/,
+      );
     assert.equal((await service.describeGroup(groupId)).partitions[0]?.committed, 1);
   });
 });

@@ -15,7 +15,7 @@ describe('withGroupWait', () => {
     });
     assert.match(
       messages.join('\n'),
-      /^Updating group billing…\nStop .*\(running: 2\).*\n.*may still be running. Eddy waits 60 s.*\nThe consumers of billing have stopped/,
+      /^Updating group billing…\nStop .*\(running: 2\).*\n.*may still be running. Eddy waits 60 s.*\nUpdating group billing…$/,
     );
   });
 
@@ -24,6 +24,9 @@ describe('withGroupWait', () => {
     assert.equal(await withGroupWait(host, 'billing', async () => 'cancelled'), 'cancelled');
     assert.equal(host.messages.length, 0);
     await withGroupWait(host, 'billing', async () => 'timedOut');
-    assert.match(host.messages.join(), /^warning: Nothing was changed, because billing still has members/);
+    assert.match(
+      host.messages.join(),
+      /^warning: Nothing was changed, because consumers of billing are still running/,
+    );
   });
 });
