@@ -49,7 +49,7 @@ export async function requireStopped(
     const count = length === 1 ? '1 active member' : `${length} active members`;
     let message = `${groupId} has ${count}. Stop its consumers before you ${action}.`;
     if (assumesStopped)
-      message += ` ${option} applies only on an Eddy cluster, after 10 s without a heartbeat.`;
+      message += ` ${option} applies only on an Eddy cluster, after 30 s without a heartbeat.`;
     throw brokerError(errorCodes.NON_EMPTY_GROUP, message);
   }
   if (!assumesStopped)

@@ -54,7 +54,7 @@ interface Consumer extends Pick<MemberActive, 'groupId' | 'memberId' | 'client' 
 
 const maxConsumers = 5_000;
 /** KafkaJS sends a heartbeat only between fetches and messages, so shorter gaps are normal. */
-export const minHeartbeatGapMs = 10_000;
+const minSilenceMs = 10_000;
 /** A consumer that resubscribes returns immediately. An evicted one first finishes its messages. */
 const minAbsenceMs = 500;
 /** These clients send heartbeats during processing, so a session timeout means that the process stopped. */
@@ -123,7 +123,7 @@ export class MemberIndex {
   /** Returns the time of the member's last request if it has missed several heartbeats since. */
   findSilenceStart(memberId: string, now: number): number | undefined {
     const activeAt = this.#byMemberId.get(memberId)?.activeAt ?? now;
-    return now - activeAt > minHeartbeatGapMs ? activeAt : undefined;
+    return now - activeAt > minSilenceMs ? activeAt : undefined;
   }
 
   /** Returns true if the member's connection already served the group at the given time. */
@@ -251,7 +251,7 @@ export class MemberIndex {
     const from = consumer.activeAt;
     if (isHeld) return from;
     // A pause does not explain a silence that was already reported before it.
-    return this.pauses.getRunningMs({ from, until: now }) > minHeartbeatGapMs ? undefined : from;
+    return this.pauses.getRunningMs({ from, until: now }) > minSilenceMs ? undefined : from;
   }
 
   /** Returns the part of a period that the member may have spent in a debugger. The period ends now. */

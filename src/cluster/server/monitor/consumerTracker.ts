@@ -16,7 +16,6 @@ import {
   judgeConsumer,
   type StoppedMembers,
 } from '../../diagnosis/connections/judgeConsumer.ts';
-import { minHeartbeatGapMs } from '../../diagnosis/progress/memberIndex.ts';
 import { type MemberRequest, type MemberResponse, readMemberRequest } from './readMemberRequest.ts';
 
 export interface ConsumerTrackerHost {
@@ -47,6 +46,8 @@ interface Consumer extends ConsumerEvidence {
 }
 
 const maxConsumers = 10_000;
+/** The session timeout of KafkaJS, which can send no heartbeat while it handles or retries a message. */
+const maxHeartbeatGapMs = 30_000;
 /** The results with which a coordinator confirms a member ID. */
 const acceptingCodes: ReadonlySet<number | undefined> = new Set([
   errorCodes.NONE,
@@ -181,7 +182,7 @@ export class ConsumerTracker {
   }
 
   #isActiveMember({ groupId, memberId, connections, isWaiting, activeAt }: Consumer): boolean {
-    const isSilent = !isWaiting && this.#host.now() - activeAt > minHeartbeatGapMs;
+    const isSilent = !isWaiting && this.#host.now() - activeAt > maxHeartbeatGapMs;
     return connections.size > 0 && !isSilent && this.#host.hasMember(groupId, memberId);
   }
 

@@ -62,8 +62,8 @@ describe('an absent consumer', () => {
   for (const type of ['consumer', 'share', 'streams'] as const) {
     it(`is removed from a ${type} group only if it is silent and declared stopped`, async () => {
       const { service, countMembers } = await start(type);
-      await assert.rejects(removeStoppedMembers(service, declaration), /1 active member.*after 10 s/);
-      skipRealTime(11_000);
+      await assert.rejects(removeStoppedMembers(service, declaration), /1 active member.*after 30 s/);
+      skipRealTime(31_000);
       await assert.rejects(
         removeStoppedMembers(service, requirement),
         /billing may still be running. shop sends no heartbeats, but is still connected.*--assume-stopped/,

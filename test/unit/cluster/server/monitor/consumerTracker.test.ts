@@ -90,7 +90,7 @@ describe('ConsumerTracker', () => {
 
   it('counts a connected consumer as running, however long ago its session has expired', () => {
     join('a');
-    wait(10);
+    wait(30);
     assert.deepEqual(judge(), []);
     wait(1);
     assert.deepEqual(judge(), ['a connected']);
@@ -224,7 +224,7 @@ describe('ConsumerTracker', () => {
   it('accepts a declaration only for an absent consumer, and only until it returns', () => {
     const connection = join('a');
     tracker.declareStopped(groupId, 'a');
-    wait(11);
+    wait(31);
     assert.deepEqual(judge(), ['a connected']);
     tracker.declareStopped(groupId, 'a');
     assert.deepEqual(judge(), ['a stopped']);
@@ -240,7 +240,7 @@ describe('ConsumerTracker', () => {
     wait(60);
     assert.deepEqual(judge(), []);
     respond?.({ errorCode: errorCodes.NONE, memberId: 'a' });
-    wait(11);
+    wait(31);
     assert.deepEqual(judge(), ['a connected']);
   });
 
