@@ -1,9 +1,11 @@
 /** Applies the project's code rules to the sources, and checks that each rule detects a violation. */
+
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
+import { findSchemaChoices } from './schemaRules.ts';
 import { findSelectionUses } from './selectionRules.ts';
 import {
   findDirectEditors,
@@ -43,6 +45,7 @@ describe('project code rules', () => {
     },
     { name: 'every file starts with a header comment', rule: findMissingHeader, paths: /^(src|webview)\// },
     { name: 'only an action sends its writing request', rule: findWritesOutsideActions, paths: /^src\// },
+    { name: "one function chooses a topic's schema", rule: findSchemaChoices, paths: /^src\// },
     { name: 'a command cannot read the selection', rule: findSelectionUses, paths: /^src\/editor\// },
     { name: 'only one file opens prompts', rule: findDirectPrompts, paths: /^src\// },
     { name: 'every notification is escaped', rule: findDirectNotices, paths: /^src\// },
@@ -188,6 +191,8 @@ describe('violations of the code rules', () => {
       findWritesOutsideActions('src/views/a.ts', text),
     );
   }
+  for (const text of ["import { chooseSchema } from './a.ts';", "parseSchemaOrigin('')"])
+    itReports(`reports a second choice of a schema: ${text}`, findSchemaChoices('src/views/a.ts', text));
   for (const text of [
     'export const a = signal(0);',
     'const a: Signal<A> =\n  signal<A>(b);',

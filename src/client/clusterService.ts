@@ -31,7 +31,7 @@ import type {
 import type { PollingService } from './pollingService.ts';
 import type { CompressionChoice } from './produce/send/batchCompression.ts';
 import type { PackedMessages } from './produce/send/packedMessages.ts';
-import type { PartitionerName } from './produce/send/partitioner.ts';
+import type { KeyRouting } from './produce/send/partitioner.ts';
 
 export interface ClusterService {
   readonly profile: ClusterProfile;
@@ -131,10 +131,8 @@ export interface ProduceOptions {
   readonly acks?: Acks | undefined;
   /** Defaults to `none`. */
   readonly compression?: CompressionChoice | undefined;
-  /** Returns the hash for the keys of records without a partition. Defaults to murmur2. Must not reject. */
-  readonly choosePartitioner?:
-    | ((topic: string, partitionCount: number) => Promise<PartitionerName>)
-    | undefined;
+  /** Routes the keys of records without a partition. Defaults to murmur2. Must not reject. */
+  readonly choosePartitioner?: ((topic: string, partitionCount: number) => Promise<KeyRouting>) | undefined;
   /**
    * If true, a cluster that is down when the call starts is retried until the delivery timeout. An address
    * that has never responded still fails immediately.

@@ -1,7 +1,9 @@
 /** Requests information about the topic and the key when the user pauses typing. */
+
 import { effect } from '@preact/signals-core';
 import { post } from '../page/host.ts';
 import * as state from './publishState.ts';
+import { getFormat } from './schemaState.ts';
 
 const inspectDebounceMs = 120;
 
@@ -9,7 +11,8 @@ export function inspectWhileTyping(): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let lastRequestKey = '';
   effect(() => {
-    const { topic, key, keyFormat } = state.draft.value;
+    const { topic, key } = state.draft.value;
+    const keyFormat = getFormat('key');
     const requestKey = JSON.stringify([topic, key, keyFormat]);
     if (requestKey === lastRequestKey) {
       return;

@@ -12,7 +12,7 @@ import { emptyFormat, schemaFormats } from './formats.ts';
 import { changeDraft } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
 import { showsOptions } from './publishState.ts';
-import { createFormatChange } from './schemaState.ts';
+import { createFormatChange, getFormat } from './schemaState.ts';
 import { hasTemplate } from './templates.ts';
 import { renderTimestampField } from './timestampField.ts';
 
@@ -53,17 +53,17 @@ export function renderOptions(input: FormInput, fullValue: string): TemplateResu
 function renderFormats(draft: Draft, fullValue: string): TemplateResult {
   return html`<div class="opt"><span>${l10n.t('Key format')}</span>${renderFormatPicker({
     label: l10n.t('Key format'),
-    format: draft.keyFormat,
+    format: getFormat('key'),
     text: draft.key,
     extraFormats: [...schemaFormats, emptyFormat],
-    onChoose: (format, key) => changeDraft({ ...createFormatChange('key', format), key }),
+    onChoose: (format, key) => changeDraft({ ...createFormatChange('key', format || 'string'), key }),
   })}</div>
     <div class="opt"><span>${l10n.t('Value format')}</span>${renderFormatPicker({
       label: l10n.t('Value format'),
-      format: draft.valueFormat,
+      format: getFormat('value'),
       text: fullValue,
       extraFormats: schemaFormats,
-      onChoose: (format, value) => changeDraft({ ...createFormatChange('value', format), value }),
+      onChoose: (format, value) => changeDraft({ ...createFormatChange('value', format || 'string'), value }),
     })}</div>`;
 }
 

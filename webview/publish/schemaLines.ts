@@ -15,15 +15,22 @@ import { getWarnings } from './adviceState.ts';
 import { parseSchemaFormat } from './formats.ts';
 import { changeDraft } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
-import { createFormatChange, getSchemaStatus, runSchemaAction, type SchemaSide } from './schemaState.ts';
+import {
+  createFormatChange,
+  getFormat,
+  getSchemaStatus,
+  runSchemaAction,
+  type SchemaSide,
+} from './schemaState.ts';
 import { withValueEditor } from './valueEditor.ts';
 
 type Rendered = TemplateResult | typeof nothing;
 
 export function renderSchemaSection(side: SchemaSide, { draft }: FormInput): Rendered {
-  const format = draft[`${side}Format`];
+  const format = getFormat(side);
   const status = getSchemaStatus(side);
   if (side === 'value' && draft.tombstone) return nothing;
+  if (side === 'key' && draft.key === '' && draft.keyFormat === '') return nothing;
   if (parseSchemaFormat(format) === undefined) {
     return /^(string(\(utf8\))?)?$/.test(format) ? renderSuggestion(side, status) : nothing;
   }
@@ -46,17 +53,18 @@ export function renderSchemaSection(side: SchemaSide, { draft }: FormInput): Ren
 }
 
 function renderSuggestion(side: SchemaSide, status: SchemaStatus | undefined): Rendered {
-  if (status?.blocksText && status.failure)
+  if (status?.conflict && status.failure)
     return html`<div class="schema">
       ${renderFailure(side, status.failure.message, false)}
-      ${button({ label: l10n.t('Use plain text'), onPress: () => changeDraft(createFormatChange(side, 'string')) })}
+      ${status.conflict.offersSchema ? button({ label: l10n.t('Select a schema'), onPress: () => runSchemaAction('pick', side) }) : nothing}
+      ${status.conflict.offersText ? button({ label: l10n.t('Use plain text'), onPress: () => changeDraft(createFormatChange(side, 'string')) }) : nothing}
     </div>`;
   // A warning about this field already offers the format of the topic's messages.
   if (!status?.resolved || getWarnings(side).some(({ fix }) => fix?.change[`${side}Format`])) return nothing;
   const { label, format } = status.resolved;
   return html`<div class="schema">
     <span class="fact warn">${icon('warning')}<span>${l10n.t('Plain text is not encoded with the schema of this topic ({0}).', label)}</span></span>
-    ${button({ label: l10n.t('Use {0}', format), onPress: () => changeDraft(createFormatChange(side, format)) })}
+    ${button({ label: l10n.t('Use {0}', format), onPress: () => changeDraft(createFormatChange(side, '')) })}
   </div>`;
 }
 

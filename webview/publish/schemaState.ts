@@ -32,6 +32,13 @@ export function getSchemaStatus(side: SchemaSide): SchemaStatus | undefined {
   return isCurrent ? response?.status : undefined;
 }
 
+/** Returns the field's own format, or else the one that it gets from its topic. */
+export function getFormat(side: SchemaSide): string {
+  const format = state.draft.value[`${side}Format`];
+  const { about, status } = responses.value[side] ?? {};
+  return format === '' && about?.topic === state.draft.value.topic ? (status?.topicFormat ?? '') : format;
+}
+
 export function runSchemaAction(action: SchemaAction, side: SchemaSide): void {
   post({ type: 'schemaAction', action, field: getSchemaField(side) });
 }
@@ -78,7 +85,7 @@ function getSchemaField(side: SchemaSide): SchemaField {
   const draft = state.draft.value;
   const format = draft[`${side}Format`];
   const isNull = side === 'key' ? draft.key === '' : draft.tombstone;
-  const isChecked = parseSchemaFormat(format) !== undefined && !isNull && !isLarge(draft[side]);
+  const isChecked = parseSchemaFormat(getFormat(side)) !== undefined && !isNull && !isLarge(draft[side]);
   // Normalize line endings, so that problem offsets match the editor.
   const text = isChecked ? draft[side].replaceAll('\r\n', '\n') : null;
   return { side, topic: draft.topic, format, schema: draft[`${side}Schema`] ?? '', text };

@@ -65,10 +65,11 @@ export function leaveTopic(nextTopic: string): void {
   if (topic === '' || topic === nextTopic) return;
   storeOptions();
   if (isLarge(value)) return;
+  // A deletion is input, even with the suggested key.
+  if (state.draft.value.tombstone) state.editedFields.value = new Set([...state.editedFields.value, 'key']);
   const hasInput = state.editedFields.value.size > 0;
   storeEdits(formType.value?.topic === topic ? formType.value : { topic, name: '' });
   formType.value = null;
-  state.draft.value = { ...state.draft.value, tombstone: false };
   if (hasInput) state.leftDraft.value = state.draft.value;
   state.suggestedTopic.value = '';
   state.sampleTopic.value = '';
@@ -139,8 +140,10 @@ function loadEdits(matches: (type: TopicType) => boolean): void {
 
 function setMessage(source: Draft): void {
   const { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers, suggestedIds = [] } = source;
-  const fields = { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers };
-  state.draft.value = withSuggestedIds({ ...state.draft.value, ...fields }, suggestedIds);
+  const { original: _previous, ...draft } = state.draft.value;
+  const { tombstone, original } = source;
+  const fields = { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers, tombstone };
+  state.draft.value = withSuggestedIds({ ...draft, ...fields, ...(original && { original }) }, suggestedIds);
 }
 
 function isSameType(left: TopicType | null, right: TopicType | null): boolean {

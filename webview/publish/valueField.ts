@@ -21,7 +21,7 @@ import { changeDraft, removeLargeValue, saveKafka } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
 import * as state from './publishState.ts';
 import { renderSchemaSection } from './schemaLines.ts';
-import { getSchemaStatus } from './schemaState.ts';
+import { getFormat, getSchemaStatus } from './schemaState.ts';
 import { findFieldWithLiteral, templateChoices, unescapeLiterals } from './templates.ts';
 import { readUndoSteps, saveUndoSteps } from './undoSteps.ts';
 import { requestCompletions } from './valueCompletions.ts';
@@ -112,7 +112,8 @@ function renderSchemaStatus(numbers: NumberFormatter): TemplateResult | typeof n
 }
 
 function renderValueInfo(draft: Draft, numbers: NumberFormatter): TemplateResult {
-  const { value, valueFormat } = draft;
+  const { value } = draft;
+  const valueFormat = getFormat('value');
   const bytes = countEncodedBytes(value, valueFormat);
   const length = html`<span>${l10n.t('{0} B', numbers.count(bytes ?? byteLength(unescapeLiterals(value))))}</span>`;
   if (bytes !== undefined) return length;

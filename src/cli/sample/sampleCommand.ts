@@ -1,17 +1,16 @@
 /** The `sample` command: prints a message that fits the topic's schema, code or recent messages. */
 import { stat } from 'node:fs/promises';
-import { join, relative, resolve, sep } from 'node:path';
+import { join, resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { quoteArgument } from '../../base/quoteArgument.ts';
 import { createTopicDecoder } from '../../client/formats/createTopicDecoder.ts';
 import { loadTopicShape } from '../../client/formats/loadTopicShape.ts';
-import type { EncoderContext } from '../../client/schemas/encoder.ts';
+import type { EncodedTopic } from '../../client/produce/encoding/topicEncoders.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { listMessageTypes } from '../../formats/messages/shape/messageTypes.ts';
 import type { TopicShape } from '../../formats/messages/shape/topicShape.ts';
-import { parseSchemaOrigin } from '../../formats/schema/origin.ts';
-import { createTopicSample, usesSchema } from '../../services/run/topicSample.ts';
+import { createTopicSample } from '../../services/run/topicSample.ts';
 import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
 import { printError, writeStdout } from '../common/output.ts';
 
@@ -53,7 +52,7 @@ export async function sampleCommand(args: readonly string[]): Promise<number> {
     const shape = await loadTopicShape(service, topic, decoder, { avoidsFailed: true, readsNewestIds: true });
     if (shape === undefined)
       printError(`note: No recent messages from applications could be read from ${topic}.`);
-    return await printSample(topic, values, { registry, choices, folder, l10n }, shape);
+    return await printSample(topic, values, { service, registry, choices, folder, l10n }, shape);
   });
 }
 
@@ -64,7 +63,7 @@ function suggestCluster(values: SampleArguments): void {
 async function printSample(
   topic: string,
   values: SampleArguments,
-  schemas: EncoderContext,
+  schemas: Omit<EncodedTopic, 'topic'>,
   shape?: TopicShape,
 ): Promise<number> {
   const found = await (await import('../../services/lint/runLint.ts')).findPayloads(
@@ -85,7 +84,7 @@ async function printSample(
   }
   const { line, source, location, notes, text, typeName, typeNames } = await createTopicSample(
     topic,
-    { found, shape, schemas },
+    { found, shape, schemas, pathBase: '.' },
     values.type,
     '--type',
   );
@@ -104,16 +103,6 @@ async function printSample(
     printError(
       `To select another message type, add --type with one of: ${others.map(quoteArgument).join(', ')}`,
     );
-  // `publish` finds the topic's schema itself, but not that of a block, a listener or one type among several.
-  for (const side of ['key', 'value'] as const) {
-    if (!usesSchema(text, side) || (location === undefined && others.length === 0)) continue;
-    let schema = text[`${side}Schema`];
-    if (schema && parseSchemaOrigin(schema).type !== 'subject')
-      schema = relative('.', resolve(values.workspace, schema)).replaceAll(sep, '/');
-    let option = `--${side}-format ${quoteArgument(text[`${side}Format`])}`;
-    if (schema) option = `--${side}-schema ${quoteArgument(schema)}`;
-    printError(`note: To encode the ${side}, add ${option} to publish.`);
-  }
   await writeStdout(`${line}\n`);
   return 0;
 }

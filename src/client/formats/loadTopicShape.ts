@@ -34,7 +34,9 @@ interface SampleOptions {
   /** Returns the messages to skip. */
   listSkipped?(): Promise<readonly PublishedRange[]>;
   /** Called if a partition fails or is too slow. */
-  onIncomplete?(): void;
+  onIncomplete?(error?: unknown): void;
+  /** Lets `onIncomplete` also report a partition without a leader, which has no offsets. */
+  countPartitions?(): Promise<number>;
 }
 
 interface ShapeOptions {
@@ -188,12 +190,13 @@ export function trySampleTopic(
   options: SampleOptions = {},
 ): Promise<readonly StoredRecord[]> {
   return new Promise((resolve) => {
-    const fail = (): void => {
-      options.onIncomplete?.();
+    const { readTimeoutMs = timeoutMs / 2 } = options;
+    const fail = (error?: unknown): void => {
+      options.onIncomplete?.(error);
       resolve([]);
     };
-    const timer = setTimeout(fail, timeoutMs);
-    void sampleTopic(service, topic, { readTimeoutMs: timeoutMs / 2, ...options })
+    const timer = setTimeout(fail, readTimeoutMs + timeoutMs / 2);
+    void sampleTopic(service, topic, { ...options, readTimeoutMs })
       .then(resolve, fail)
       .finally(() => clearTimeout(timer));
   });
@@ -202,9 +205,13 @@ export function trySampleTopic(
 async function readSample(
   service: SampleSource,
   topic: string,
-  { readTimeoutMs = timeoutMs, listSkipped, onIncomplete }: SampleOptions,
+  { readTimeoutMs = timeoutMs, listSkipped, onIncomplete, countPartitions }: SampleOptions,
 ): Promise<readonly StoredRecord[]> {
-  const offsets = await service.offsets([topic], { isolation: 'read_committed' });
+  const [offsets, partitionCount = 0] = await Promise.all([
+    service.offsets([topic], { isolation: 'read_committed' }),
+    countPartitions?.(),
+  ]);
+  if (offsets.length < partitionCount) onIncomplete?.();
   if (!offsets.some(({ low, high }) => high > low)) return [];
   const skipped = (await listSkipped?.()) ?? [];
   const findSkipped = (partition: number, offset: number): PublishedRange | undefined =>
@@ -235,7 +242,7 @@ async function readSample(
     for (const { size } of batch) sizeBytes += size;
     if (sizeBytes > maxSampleBytes) limit.abort();
   };
-  const reader = await service.read({ ranges }, { onRecords, onError: () => onIncomplete?.() });
+  const reader = await service.read({ ranges }, { onRecords, onError: (error) => onIncomplete?.(error) });
   const timer = setTimeout(() => {
     onIncomplete?.();
     limit.abort();

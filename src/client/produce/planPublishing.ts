@@ -3,13 +3,21 @@
  * Every front end calls `planPublishing`, and only translates its own options.
  */
 
+import type { Remedy } from '../../formats/messages/remedy.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
-import { DefaultEncoders, type PublishTopic } from './encoding/defaultEncoders.ts';
+import type { ClusterService } from '../clusterService.ts';
 import type { SchemaTarget } from './encoding/exportedSchemas.ts';
+import { loadStatedEncoder, type StatedSchema } from './encoding/loadStatedEncoder.ts';
 import type { PayloadEncoder, PayloadEncoders } from './encoding/payloadEncoders.ts';
 import { type EncoderOptions, loadSelectedEncoder, omitSchemaId } from './encoding/selectedEncoder.ts';
+import { type EncodedTopic, TopicEncoders } from './encoding/topicEncoders.ts';
 import { OptionError } from './optionError.ts';
 import { createSendSettings, type SendChoices, type SendSettings } from './send/sendSettings.ts';
+
+export interface PublishTopic extends EncodedTopic {
+  readonly service: ClusterService;
+  onWarning(text: string, remedies?: readonly Remedy[]): void;
+}
 
 /** The explicit options. The topic decides each one that is undefined. */
 export interface PublishChoices extends SendChoices, EncoderOptions, Pick<SchemaTarget, 'mapsSchemaIds'> {}
@@ -29,7 +37,7 @@ export async function planPublishing(target: PublishTopic, choices: PublishChoic
   const { mapsSchemaIds } = choices;
   if (mapsSchemaIds && registry === undefined)
     throw new OptionError('map-schema-ids', 'A schema registry is required.', { option: 'schema-registry' });
-  const defaults = new DefaultEncoders(target, choices['no-schema-id']);
+  const defaults = new TopicEncoders(target, choices['no-schema-id']);
   const chooseEncoder = async (side: RecordSide): Promise<readonly [RecordSide, PayloadEncoder][]> => {
     const encoder = (await loadSelectedEncoder(choices, side, target)) ?? (await defaults.choose(side));
     if (encoder === undefined) return [];
@@ -43,9 +51,11 @@ export async function planPublishing(target: PublishTopic, choices: PublishChoic
     return [[side, encoder]];
   };
   const entries = await Promise.all([chooseEncoder('key'), chooseEncoder('value')]);
+  const loadStated = async (stated: StatedSchema): Promise<PayloadEncoder> =>
+    await loadStatedEncoder(stated, await defaults.choose(stated.side), target, choices['no-schema-id']);
   return {
     encoders: new Map(entries.flat()),
-    schemaTarget: { topic, registry, mapsSchemaIds },
+    schemaTarget: { topic, registry, mapsSchemaIds, loadStated },
     sendSettings: createSendSettings(service, choices, onWarning),
   };
 }

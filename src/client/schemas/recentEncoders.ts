@@ -6,12 +6,12 @@ import type { LoadedEncoder } from './encoder.ts';
 
 const maxAgeMs = 10_000;
 
-export class RecentEncoders {
-  readonly #loaded = new Map<string, Promise<LoadedEncoder>>();
+export class RecentEncoders<Loaded = LoadedEncoder> {
+  readonly #loaded = new Map<string, Promise<Loaded>>();
   #loadedAtMs = 0;
 
   /** @param key all inputs of the result, as JSON-serializable data */
-  get(key: unknown, now: number, load: () => Promise<LoadedEncoder>): Promise<LoadedEncoder> {
+  get(key: unknown, now: number, load: () => Promise<Loaded>): Promise<Loaded> {
     if (Math.abs(now - this.#loadedAtMs) > maxAgeMs) this.clear();
     if (this.#loaded.size === 0) this.#loadedAtMs = now;
     const cacheKey = JSON.stringify(key);

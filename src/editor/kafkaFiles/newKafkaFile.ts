@@ -44,20 +44,20 @@ async function suggestWithoutMessages({ registry, payloads }: Sources, topic: st
   const [loaded, found] = await Promise.all([loadTopicEncoders(topic, context), payloads.find(topic)]);
   const serializers = found?.serializers;
   const encoders = 'encoders' in loaded ? loaded.encoders : undefined;
-  const schemas = { key: encoders?.get('key')?.schema, value: encoders?.get('value')?.schema };
+  const schemas = { key: encoders?.get('key'), value: encoders?.get('value') };
   let sample = createKnownSample(topic, found, { now: Date.now() });
   if (!encoders?.has('value'))
     sample = await applySchemaFile(topic, sample, (request) => loadEncoder(request, context));
   const { fields, usesSerializers } = combineSources(schemas, sample, serializers);
-  const sampleNotes = schemas.value === undefined ? [sample.label, ...sample.notes] : [];
+  const sampleNotes = schemas.value?.schema === undefined ? [sample.label, ...sample.notes] : [];
   const notes = [
     vscode.l10n.t('No recent messages of an application could be read from {0}.', topic),
     ...sampleNotes.map(({ template, values }) => vscode.l10n.t(template, ...values)),
-    ...('encoders' in loaded ? describeEncoders(loaded.encoders, vscode.l10n) : [loaded.failure.message]),
+    ...('encoders' in loaded ? describeEncoders(loaded.encoders, vscode.l10n) : [loaded.conflict.text]),
   ];
   let text: ProducerText = { ...emptyText, tombstone: false, ...fields };
   for (const side of ['key', 'value'] as const) {
-    if (schemas[side] !== undefined) continue;
+    if (schemas[side]?.schema !== undefined) continue;
     const { format } = encoders?.get(side) ?? {};
     const chosen = format?.name === 'string' ? `string(${format.encoding})` : format?.name;
     const name = chosen ?? fields[`${side}Format`];

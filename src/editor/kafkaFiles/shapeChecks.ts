@@ -8,6 +8,7 @@ import * as vscode from 'vscode';
 import { monotonicNow } from '../../base/clock.ts';
 import { DisposableStore } from '../../base/disposable.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
+import { TopicEncoders } from '../../client/produce/encoding/topicEncoders.ts';
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
 import { type BlockEdit, insertLine } from '../../formats/kafkaFile/editProducer.ts';
 import { callsFunctions } from '../../formats/kafkaFile/findProblems.ts';
@@ -24,6 +25,7 @@ import {
 } from '../../services/run/checkBlockShape.ts';
 import { checkClusterGuard } from '../../services/run/preconditions.ts';
 import { createRunVariables } from '../../services/run/variables.ts';
+import { createEncoderContext } from '../../views/dashboard/publish/publishScope.ts';
 import { readTopicShape } from '../../views/dashboard/publish/readTopicShape.ts';
 import type { ClusterConnection } from '../commands/clusterConnection.ts';
 import { isKafkaFile, languageId, parseDocument } from '../common/blocks.ts';
@@ -66,6 +68,7 @@ export class ShapeChecks implements vscode.CodeActionProvider, vscode.Disposable
   readonly #lensOwner: LensOwner;
   readonly #collection = new FileDiagnostics('eddy.kafkaFile.shapes');
   readonly #encoders = new RecentEncoders();
+  readonly #topicEncoders = new RecentEncoders<TopicEncoders>();
   readonly #shapes = new Map<string, CachedShape>();
   readonly #payloads = new Map<string, CachedPayloads>();
   /** The latest check of each document. The result of an earlier check that finishes later is discarded. */
@@ -182,6 +185,19 @@ export class ShapeChecks implements vscode.CodeActionProvider, vscode.Disposable
           this.#encoders.get([request, uri.toString(), isConnected], monotonicNow(), () =>
             inBackground(() => loadWorkspaceEncoder(request, isConnected ? registry : undefined, uri)),
           ),
+        chooseEncoder: async (topic, side) => {
+          // Without a registry, the recent messages cannot select a schema.
+          const target = isConnected && registry ? { service, registry } : undefined;
+          const encoders = await this.#topicEncoders.get(
+            [topic, target?.service.profile.id],
+            monotonicNow(),
+            async () => {
+              const context = await createEncoderContext(createWorkspaceScope(), target?.registry);
+              return new TopicEncoders({ ...context, service: target?.service, topic });
+            },
+          );
+          return await inBackground(() => encoders.choose(side));
+        },
       });
       if (warnings.length > 0) checked.push({ ...entry, block, warnings });
     }

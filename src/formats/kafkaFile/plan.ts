@@ -66,6 +66,8 @@ export interface ProducerPlan {
   readonly headers: readonly HeaderPlan[];
   readonly keyFormat: DataFormat;
   readonly valueFormat: DataFormat;
+  /** The sides without a format, which get the encoding of their topic. */
+  readonly unformattedSides: readonly RecordSide[];
   /** Set by the caller after it has loaded the schemas that the formats refer to. */
   readonly encoders?: Readonly<Partial<Record<RecordSide, SchemaEncoder>>>;
   readonly partition: number | undefined;
@@ -198,6 +200,7 @@ export function planFields(
     headers,
     keyFormat: format('key'),
     valueFormat: format('value'),
+    unformattedSides: listUnformattedSides(fields),
     partition: read('partition', fields.partition, readPartition),
     timestamp: read('timestamp', fields.timestamp, readTimestamp),
     timestampText: fields.timestamp?.text,
@@ -244,6 +247,14 @@ export function planConsumer(block: ConsumerBlock, scope?: VariableScope): PlanR
     cluster: scope?.cluster ?? findPragma(block, 'cluster')?.value.text,
   };
   return toPlanResult(plan, problems);
+}
+
+/** An empty key is a format of its own. */
+function listUnformattedSides({ key, keyFormat, valueFormat }: ProducerFields): readonly RecordSide[] {
+  const sides: RecordSide[] = [];
+  if (keyFormat === undefined && key?.text !== '') sides.push('key');
+  if (valueFormat === undefined) sides.push('value');
+  return sides;
 }
 
 function readProducerFormat(text: string): ValueOrProblem<DataFormat> {

@@ -9,6 +9,16 @@ export type LineErrorCode =
   | 'notEncodable'
   | 'missingEncoder'
   | 'foreignSchemaId'
+  | 'foreignFrame'
+  | 'noRegistry'
+  | 'registryFailure'
+  | 'schemaRule'
+  | 'severalTypes'
+  | 'unknownSchemaId'
+  | 'unreadTopic'
+  | 'unusableSchema'
+  | 'unusedSubject'
+  | 'unknownPartition'
   | 'tooLarge';
 
 /** `message` is the reason in English. It names no option, because `remedies` has them. */

@@ -16,6 +16,7 @@ export type OptionName =
   | `${RecordSide}-${'format' | 'schema' | 'message'}`
   | 'header-format'
   | 'schema-registry'
+  | 'register'
   | 'no-schema-id'
   | 'map-schema-ids'
   | 'no-map-schema-ids'

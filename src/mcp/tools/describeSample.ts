@@ -9,7 +9,7 @@ import { RawJson } from '../../formats/messages/json/rawJson.ts';
 import { hasUnsafeInteger } from '../../formats/messages/messagePreview.ts';
 import type { TopicPayloads } from '../../formats/messages/shape/declaredPayload.ts';
 import { getFolderIndex } from '../../services/lint/folderIndexes.ts';
-import { createTopicSample, usesSchema } from '../../services/run/topicSample.ts';
+import { createTopicSample } from '../../services/run/topicSample.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
 import { loadDecoders } from './messageSupport.ts';
 
@@ -50,9 +50,9 @@ export async function describeSample(
     if (shape === undefined) throw failure;
     notes.push(`The types in the code are missing. ${errorMessage(failure)}`);
   }
-  const schemas = { registry: cluster.registry, choices, folder: root, root, l10n };
+  const schemas = { service: cluster.service, registry: cluster.registry, choices, folder: root, root, l10n };
   const sample = await createTopicSample(topic, { found, shape, schemas }, typeName, 'type');
-  const { line, source, location, text, typeNames, untrustedNotes = [] } = sample;
+  const { line, source, location, typeNames, untrustedNotes = [] } = sample;
   notes.push(...sample.notes.filter((note) => !untrustedNotes.includes(note)));
   // Names can come from the content of messages.
   const types = typeNames.length > 1 ? { untrustedType: sample.typeName, untrustedTypes: typeNames } : {};
@@ -65,14 +65,9 @@ export async function describeSample(
       notes: [`The sample is omitted, because it has ${line.length} characters.`],
     };
   const message = JSON.parse(line);
-  const publishArguments: Record<string, string | undefined> = {};
   for (const side of ['key', 'value'] as const) {
     // JSON text in a string keeps all digits.
     if (hasUnsafeInteger(message[side])) message[side] = RawJson.scan(Buffer.from(line))?.get(side);
-    const namesFile = text[`${side}Format`].includes('(');
-    if (!usesSchema(text, side) || !(text[`${side}Schema`] || namesFile)) continue;
-    publishArguments[`${side}Format`] = text[`${side}Format`];
-    publishArguments[`${side}Schema`] = text[`${side}Schema`];
   }
   return {
     source,
@@ -81,6 +76,5 @@ export async function describeSample(
     notes: notes.length > 0 ? notes : undefined,
     untrustedNotes: untrustedNotes.length > 0 ? untrustedNotes : undefined,
     untrustedMessage: message,
-    ...publishArguments,
   };
 }

@@ -2,12 +2,11 @@
 
 import type * as zod from 'zod';
 import { englishLocalizer as l10n } from '../../base/localizer.ts';
-import type { PublishTopic } from '../../client/produce/encoding/defaultEncoders.ts';
 import { ExportedSchemas } from '../../client/produce/encoding/exportedSchemas.ts';
 import { encodeMessage, type PayloadEncoder } from '../../client/produce/encoding/payloadEncoders.ts';
 import { loadSelectedEncoder } from '../../client/produce/encoding/selectedEncoder.ts';
 import type { LineMessage } from '../../client/produce/input/messageReader.ts';
-import type { PublishPlan } from '../../client/produce/planPublishing.ts';
+import type { PublishPlan, PublishTopic } from '../../client/produce/planPublishing.ts';
 import type { TopicEncoder } from '../../client/schemas/encoder.ts';
 import { exactFieldNames, isUncommitted } from '../../formats/messages/jsonLines/jsonLine.ts';
 import {

@@ -22,6 +22,7 @@ export const publishOptions: OptionTable = {
   'value-message': toArgument('valueMessage'),
   'header-format': undefined,
   'schema-registry': undefined,
+  register: undefined,
   'no-schema-id': undefined,
   'map-schema-ids': toArgument('mapSchemaIds', 'true'),
   'no-map-schema-ids': toArgument('mapSchemaIds', 'false'),

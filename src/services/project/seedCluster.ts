@@ -109,6 +109,7 @@ function createContext(
   return {
     variables: { ...variables, results: new Map(), generated: new Map(), now: Date.now() },
     nextRandomSeed: () => deriveRandomSeed(variables.seed, blockCount++),
+    assumesEmptyTopics: true,
     choices,
     folder,
     service,

@@ -16,7 +16,7 @@ import {
 } from '../../formats/messages/shape/compareShape.ts';
 import type { DeclaredPayload } from '../../formats/messages/shape/declaredPayload.ts';
 import type { TopicShape } from '../../formats/messages/shape/topicShape.ts';
-import { withEncoders } from './planEncoders.ts';
+import { type EncoderChooser, withEncoders } from './planEncoders.ts';
 
 /** Marks a block that sends a different message on purpose. */
 export const allowMismatchPragma = 'allow-mismatch';
@@ -30,6 +30,7 @@ export interface ShapeLoaders {
   loadShape(topic: string): Promise<TopicShape | undefined>;
   loadPayloads(topic: string): Promise<readonly DeclaredPayload[]>;
   loadEncoder(request: EncoderRequest): Promise<LoadedEncoder>;
+  readonly chooseEncoder?: EncoderChooser;
 }
 
 /**
@@ -39,7 +40,7 @@ export interface ShapeLoaders {
 export async function checkBlockShape(
   block: ProducerBlock,
   scope: VariableScope,
-  { loadShape, loadPayloads, loadEncoder }: ShapeLoaders,
+  { loadShape, loadPayloads, loadEncoder, chooseEncoder }: ShapeLoaders,
 ): Promise<readonly BlockShapeWarning[]> {
   if (findPragma(block, allowMismatchPragma) !== undefined) return [];
   const planned = planProducer(block, scope.variables.functions, scope);
@@ -47,7 +48,7 @@ export async function checkBlockShape(
   const topic = planned.plan.topic.text;
   const [shape, payloads] = await Promise.all([loadShape(topic), loadPayloads(topic)]);
   if (shape === undefined && payloads.length === 0) return [];
-  const loaded = await withEncoders(planned.plan, loadEncoder);
+  const loaded = await withEncoders(planned.plan, loadEncoder, chooseEncoder);
   if ('failure' in loaded) return [];
   const template = loaded.plan.values?.[0];
   const rendered = renderMessage(loaded.plan, scope, template && { template }, 0, Date.now());

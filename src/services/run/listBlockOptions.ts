@@ -1,6 +1,11 @@
 /** The wording of remedies in the results of a `.kafka` file. */
 import type { Localizer } from '../../base/localizer.ts';
-import type { OptionTable, OptionWording } from '../../formats/messages/remedy.ts';
+import {
+  appendRemedies,
+  type OptionTable,
+  type OptionWording,
+  type Remedy,
+} from '../../formats/messages/remedy.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
 
 /** The options of a front end that apply to a whole run. */
@@ -33,6 +38,7 @@ export function listBlockOptions(l10n: Localizer, runOptions: RunOptions = {}): 
     'value-message': undefined,
     'header-format': undefined,
     'schema-registry': runOptions['schema-registry'],
+    register: undefined,
     'no-schema-id': undefined,
     'map-schema-ids': undefined,
     'no-map-schema-ids': undefined,
@@ -47,4 +53,12 @@ export function listBlockOptions(l10n: Localizer, runOptions: RunOptions = {}): 
       describeUse: () => l10n.t('add "-- @allow-mismatch" to the block'),
     },
   };
+}
+
+export function withRemedies(
+  text: string,
+  remedies: readonly Remedy[] | undefined,
+  { l10n, runOptions }: { readonly l10n: Localizer; readonly runOptions?: RunOptions },
+): string {
+  return appendRemedies(text, remedies, listBlockOptions(l10n, runOptions), l10n);
 }

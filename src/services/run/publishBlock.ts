@@ -14,7 +14,6 @@ import { PublishPipeline } from '../../client/produce/publishPipeline.ts';
 import { countInDoubt } from '../../client/produce/send/sendError.ts';
 import { createSendSettings, type SendSettings } from '../../client/produce/send/sendSettings.ts';
 import { SentOffsets } from '../../client/produce/send/sentOffsets.ts';
-import { TopicComparison } from '../../client/produce/stages/topicComparison.ts';
 import { listRemedies, type TopicLimits } from '../../client/produce/stages/topicLimits.ts';
 import { chooseBatchMessages, type StreamPublishFailure } from '../../client/produce/streamPublisher.ts';
 import { type EncoderContext, type EncoderFailure, loadEncoder } from '../../client/schemas/encoder.ts';
@@ -32,10 +31,11 @@ import {
 } from '../../formats/kafkaFile/variables/scope.ts';
 import { describeUtcDate } from '../../formats/messages/jsonLines/utcDateNote.ts';
 import { LineError } from '../../formats/messages/lineError.ts';
-import { appendRemedies, type Remedy } from '../../formats/messages/remedy.ts';
+import type { Remedy } from '../../formats/messages/remedy.ts';
 import { describeKafkaError } from '../savedClusters/failure.ts';
 import { allowMismatchPragma } from './checkBlockShape.ts';
-import { listBlockOptions, type RunOptions } from './listBlockOptions.ts';
+import { getTopicState } from './getTopicState.ts';
+import { type RunOptions, withRemedies } from './listBlockOptions.ts';
 import { withEncoders } from './planEncoders.ts';
 import { checkClusterGuard, checkPartitionsExist } from './preconditions.ts';
 import { readRowFile } from './rowFile.ts';
@@ -48,6 +48,8 @@ export interface PublishContext extends EncoderContext {
   readonly sendSettings?: SendSettings;
   /** The front end's options that a remedy can name, besides the lines of a block. */
   readonly runOptions?: RunOptions;
+  /** True for seeds. Their encoding must not depend on the messages that a reset is about to remove. */
+  readonly assumesEmptyTopics?: boolean;
   /** Returns the random seed of the next block. The same seeds generate the same data. */
   readonly nextRandomSeed?: () => number;
 }
@@ -103,8 +105,10 @@ export interface PreparedProducer {
 const batchSize = 500;
 const maxBatchBytes = 1024 * 1024;
 const maxListedMessages = 200;
-/** A file run or a schedule has one context. */
-const comparisons = new WeakMap<PublishContext, Map<string, TopicComparison>>();
+const sendAsTyped: Remedy = {
+  option: 'allow-mismatch',
+  goal: 'The block has no format, so the schema of its topic applies. To send it unchanged, {0}.',
+};
 
 /** `line` is the line in the data file, or else the number of the message. */
 interface BlockMessage extends LineMessage {
@@ -131,13 +135,16 @@ export async function prepareProducer(
       : await readRowFile(rowFile, context);
   if ('failure' in rowResult)
     return { failure: { message: maskSecrets(rowResult.failure, scope.variables) } };
-  const loaded = await withEncoders(planResult.plan, (request) => loadEncoder(request, context));
-  if ('failure' in loaded) {
-    return {
-      failure: { message: maskSecrets(loaded.failure.message, scope.variables), schema: loaded.failure },
-    };
-  }
   const allowsMismatch = findPragma(block, allowMismatchPragma) !== undefined;
+  const loaded = await withEncoders(
+    planResult.plan,
+    (request) => loadEncoder(request, context),
+    allowsMismatch ? undefined : (topic, side) => getTopicState(topic, context).encoders.choose(side),
+  );
+  if ('failure' in loaded) {
+    const message = withRemedies(loaded.failure.message, loaded.failure.remedies, context);
+    return { failure: { message: maskSecrets(message, scope.variables), schema: loaded.failure } };
+  }
   return { name: block.label.text, plan: loaded.plan, rows: rowResult.rows, allowsMismatch, scope, context };
 }
 
@@ -149,16 +156,17 @@ export async function publishPrepared(
   prepared: PreparedProducer,
   options: PublishOptions = {},
 ): Promise<BlockPublishResult> {
-  const { name, rows, scope, context } = prepared;
+  const { name, plan, rows, scope, context } = prepared;
   const { count = 1, signal, onProgress } = options;
   const total = count * (rows?.length ?? 1);
   const sent = new SentOffsets();
-  const warnings: string[] = takeDateNotes(prepared);
+  const { comparison, warnings: topicWarnings } = getTopicState(plan.topic.text, context);
+  const warnings = [...takeDateNotes(prepared), ...topicWarnings.splice(0)];
   const recentMessages: PublishedMessage[] = [];
   const pipeline = new PublishPipeline({
     ...toPipelineOptions(prepared, options),
     comparesShape: !prepared.allowsMismatch,
-    comparison: getComparison(prepared),
+    comparison,
     maxBatchMessages: chooseBatchMessages(total),
     onWarning: ({ line, text, remedies }) =>
       warnings.push(withLocation(withRemedies(text, remedies, context), line, prepared)),
@@ -210,15 +218,6 @@ function takeDateNotes({ plan, context, scope }: PreparedProducer): string[] {
   return [maskSecrets(note, scope.variables)];
 }
 
-/** The blocks of a context sample each topic once. */
-function getComparison({ plan, context }: PreparedProducer): TopicComparison {
-  const topic = plan.topic.text;
-  const byTopic = comparisons.get(context) ?? new Map<string, TopicComparison>();
-  const comparison = byTopic.get(topic) ?? new TopicComparison({ ...context, topic, place: 'block' });
-  comparisons.set(context, byTopic.set(topic, comparison));
-  return comparison;
-}
-
 async function toFailure(thrown: unknown, prepared: PreparedProducer): Promise<PublishFailure> {
   const { context } = prepared;
   const remedies = listRemedies(thrown, context.sendSettings?.compression);
@@ -233,14 +232,6 @@ async function toFailure(thrown: unknown, prepared: PreparedProducer): Promise<P
   const error = toKafkaError(thrown);
   const message = await describeError(error, prepared);
   return { message: maskSecrets(withRemedies(message, remedies, context), prepared.scope.variables), error };
-}
-
-function withRemedies(
-  text: string,
-  remedies: readonly Remedy[] | undefined,
-  { l10n, runOptions }: PublishContext,
-): string {
-  return appendRemedies(text, remedies, listBlockOptions(l10n, runOptions), l10n);
 }
 
 async function describeSendFailure(
@@ -279,7 +270,11 @@ export async function dryRunPrepared(
     await pipeline.validate(source, setResult);
   } catch (error) {
     if (!(error instanceof LineError)) throw error;
-    return withLocation(error.localize(context.l10n), error.line, prepared);
+    return withLocation(
+      withRemedies(error.localize(context.l10n), error.remedies, context),
+      error.line,
+      prepared,
+    );
   }
   return signal.aborted ? cancellationFailure(context.l10n).message : undefined;
 }
@@ -344,7 +339,12 @@ function renderRow(
   const line = row !== undefined && 'line' in row ? row.line : rowNumber;
   const nowMs = Date.now();
   const rendered = renderMessage(plan, scope, row, seed, nowMs);
-  if ('problem' in rendered) throw new LineError(line, rendered.problem.template, ...rendered.problem.values);
+  if ('problem' in rendered) {
+    const { code, template, values } = rendered.problem;
+    const error = new LineError(line, template, ...values);
+    const followsTopic = plan.unformattedSides.some((side) => plan.encoders?.[side] !== undefined);
+    throw followsTopic && code === 'schema-value' ? error.withRemedies('notEncodable', sendAsTyped) : error;
+  }
   const { record, text } = rendered.value;
   const { partition, key, value, headers } = record;
   return { line, partition, timestamp: plan.timestamp ?? nowMs, key, value, headers, text };

@@ -4,16 +4,18 @@
  */
 
 import { randomInt } from 'node:crypto';
-import { basename } from 'node:path';
+import { basename, relative, resolve, sep } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { quoteArgument } from '../../base/quoteArgument.ts';
 import type { PayloadEncoders } from '../../client/produce/encoding/payloadEncoders.ts';
-import { loadTopicEncoders } from '../../client/produce/encoding/topicEncoders.ts';
+import { type EncodedTopic, loadTopicEncoders } from '../../client/produce/encoding/topicEncoders.ts';
 import { type EncoderContext, loadEncoder } from '../../client/schemas/encoder.ts';
 import { readFormat } from '../../formats/kafkaFile/formats.ts';
 import { emptyText, type ProducerText, planProducerText } from '../../formats/kafkaFile/producerText.ts';
 import { schemaExampleText } from '../../formats/kafkaFile/schemaExample.ts';
+import { writeSchemaFormat } from '../../formats/kafkaFile/schemaFormat.ts';
+import { parseSchemaFormat } from '../../formats/kafkaFile/schemaUses.ts';
 import { decodeUtf8 } from '../../formats/messages/bytes.ts';
 import { base64Json, bytesToJson, toJsonString } from '../../formats/messages/jsonLines/jsonLine.ts';
 import type { ShapeText } from '../../formats/messages/shape/compareShape.ts';
@@ -24,7 +26,6 @@ import { type PayloadSample, renderSample } from '../../formats/messages/shape/p
 import type { PlannedText } from '../../formats/messages/shape/raiseId.ts';
 import type { TopicShape } from '../../formats/messages/shape/topicShape.ts';
 import { parseJson, printJson } from '../../formats/schema/exactJson.ts';
-import { formatNameByKind } from '../../formats/schema/origin.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
 import { applySchemaFile } from './applySchemaFile.ts';
 import { withEncoders } from './planEncoders.ts';
@@ -49,7 +50,9 @@ export interface TopicSample {
 
 interface SampleSources {
   readonly shape?: TopicShape | undefined;
-  readonly schemas: EncoderContext;
+  readonly schemas: Omit<EncodedTopic, 'topic'>;
+  /** The folder at which the paths in the line start. By default, it is the folder of `schemas`. */
+  readonly pathBase?: string;
   /** Undefined if the code could not be read. */
   readonly found: TopicPayloads | undefined;
 }
@@ -61,7 +64,7 @@ const sides = ['key', 'value'] as const;
 /** @throws {UsageError} if the topic has no type with the name */
 export async function createTopicSample(
   topic: string,
-  { found, shape, schemas }: SampleSources,
+  { found, shape, schemas, pathBase = schemas.folder }: SampleSources,
   typeName: string | undefined,
   typeOption: '--type' | 'type',
 ): Promise<TopicSample> {
@@ -101,6 +104,9 @@ export async function createTopicSample(
   if (key !== undefined) members.unshift(`"key":${toJson(key, draft.text, 'key')}`);
   const pairs = headers.map((header) => `[${toJsonString(header.key)},${bytesToJson(header.value)}]`);
   if (pairs.length > 0) members.push(`"headers":[${pairs.join(',')}]`);
+  // `publish` finds the topic's schema itself, but not that of a block, a listener or one type among several.
+  if (draft.location !== undefined || typeNames.length > 1)
+    for (const side of sides) members.push(...stateSchema(draft.text, side, schemas.folder, pathBase));
   return {
     ...draft,
     notes: [...draft.notes, ...notes],
@@ -110,7 +116,24 @@ export async function createTopicSample(
   };
 }
 
-export function usesSchema(text: ProducerText, side: RecordSide): boolean {
+/** Returns the members that state the side's schema to `publish`. */
+function stateSchema(
+  text: ProducerText,
+  side: RecordSide,
+  folder: string,
+  pathBase: string,
+): readonly string[] {
+  const stated = parseSchemaFormat(text[`${side}Format`], text[`${side}Schema`]);
+  if (stated === undefined) return [];
+  let { origin } = stated;
+  if (origin.type !== 'subject')
+    origin = { ...origin, path: relative(pathBase, resolve(folder, origin.path)).replaceAll(sep, '/') };
+  const { format, schema } = writeSchemaFormat({ ...stated, origin });
+  const members = [`"${side}-format":${toJsonString(format)}`];
+  return schema === '' ? members : [...members, `"${side}-schema":${toJsonString(schema)}`];
+}
+
+function usesSchema(text: ProducerText, side: RecordSide): boolean {
   const format = readFormat(text[`${side}Format`], false);
   return 'value' in format && format.value.name === 'schema';
 }
@@ -130,7 +153,7 @@ async function planText(
 async function createDraft(
   topic: string,
   selected: ReturnType<typeof createTypeSample>,
-  schemas: EncoderContext,
+  schemas: SampleSources['schemas'],
 ): Promise<Draft> {
   if (selected.origin === 'code') return await draftFromDeclarations(topic, selected.sample, schemas);
   if (selected.origin === 'user') {
@@ -152,7 +175,7 @@ function toEnglish({ template, values, fullValues = values }: ShapeText): string
 async function draftFromDeclarations(
   topic: string,
   sample: PayloadSample,
-  schemas: EncoderContext,
+  schemas: SampleSources['schemas'],
 ): Promise<Draft> {
   const loaded = await loadTopicEncoders(topic, schemas);
   const encoders: PayloadEncoders = 'encoders' in loaded ? loaded.encoders : new Map();
@@ -160,12 +183,14 @@ async function draftFromDeclarations(
     ? sample
     : await applySchemaFile(topic, sample, (request) => loadEncoder(request, schemas));
   let text: ProducerText = { ...emptyText, tombstone: false, ...fields };
-  for (const [side, { schema }] of encoders) {
-    if (schema === undefined) continue;
+  for (const [side, { schema, format }] of encoders) {
+    if (schema === undefined || format.name !== 'schema') continue;
+    const stated = writeSchemaFormat(format);
     text = {
       ...text,
       [side]: schemaExampleText(schema, side, true),
-      [`${side}Format`]: formatNameByKind[schema.kind],
+      [`${side}Format`]: stated.format,
+      [`${side}Schema`]: stated.schema || undefined,
     };
   }
   const schema = encoders.get('value')?.schema;
@@ -175,7 +200,7 @@ async function draftFromDeclarations(
       source: `Suggested from ${schema.registered?.subject ?? basename(schema.file ?? '')}`,
       notes: [],
     };
-  const problems = 'failure' in loaded ? [`The topic's schema was not used. ${loaded.failure.message}`] : [];
+  const problems = 'conflict' in loaded ? [`The topic's schema was not used. ${loaded.conflict.text}`] : [];
   const schemaStart = sample.schemaFile && { path: sample.schemaFile.path, line: 0 };
   return {
     text,

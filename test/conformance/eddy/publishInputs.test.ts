@@ -1,4 +1,4 @@
-/** Sends one table of inputs through the dashboard's session, a file argument, standard input and MCP. */
+/** Sends one table of inputs through the file preview, the form, a file, standard input, a block and MCP. */
 // @slow
 
 import assert from 'node:assert/strict';
@@ -13,6 +13,11 @@ import { sampleTopic } from '../../../src/client/formats/loadTopicShape.ts';
 import { partitionForKey } from '../../../src/client/produce/send/partitioner.ts';
 import { RegistryClient } from '../../../src/client/schemas/registryClient.ts';
 import { startCluster } from '../../../src/cluster/server/startCluster.ts';
+import {
+  emptyText,
+  type ProducerText,
+  writeProducerText,
+} from '../../../src/formats/kafkaFile/producerText.ts';
 import { useFolderFixture } from '../../integration/cli/ui/folderFixture.ts';
 import { connectMcp, type McpSession } from '../../package/mcpClient.ts';
 import { bootstrapServers } from '../cluster.ts';
@@ -72,14 +77,18 @@ describe('the same input in every front end', () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  async function runPublish(args: readonly string[], input: string | Buffer): Promise<string> {
+  async function runPublish(
+    args: readonly string[],
+    input: string | Buffer,
+    command = 'publish',
+  ): Promise<string> {
     // In a project's root, `publish` would scan the code for the types of columns, which needs the bundle.
-    const child = spawn(process.execPath, [cli, 'publish', ...args, '--config', '../client.properties'], {
+    const child = spawn(process.execPath, [cli, command, ...args, '--config', '../client.properties'], {
       cwd: join(folder, 'data'),
     });
     child.stdin.end(input);
-    const { code, stderr } = await waitForResult(child);
-    return `exit code ${code}: ${stderr}`;
+    const { code, stdout, stderr } = await waitForResult(child);
+    return `exit code ${code}: ${stderr}${stdout}`;
   }
 
   const dashboard: Way = async (topic, { text, fileName = 'input.jsonl', options }) => {
@@ -108,6 +117,23 @@ describe('the same input in every front end', () => {
     await session.receive({ type: 'publishFile', topic });
     return getOutput();
   };
+  const form: Way = async (topic, input) => {
+    const cluster = { ...profile(), schemaRegistry: { url: registry.url } };
+    const { session, last, getOutput } = (
+      await fixture.open(cluster, { folder, allowsWrites: true })
+    ).openTab();
+    await session.receive({ type: 'ready', view: 'publish' });
+    await session.receive({ type: 'inspect', topic, key: '', keyFormat: '' });
+    assert.equal(last('draftInfo')?.info.exists, true);
+    for (const text of toTexts(topic, input))
+      await session.receive({ type: 'publish', id: 'a', draft: { ...text, copies: 1, stopAfter: null } });
+    return getOutput();
+  };
+  const block: Way = (topic, input) => {
+    const blocks = toTexts(topic, input).map((text) => writeProducerText(text));
+    writeFileSync(join(folder, 'data', `${topic}.kafka`), blocks.join(''));
+    return runPublish([`${topic}.kafka`], '', 'run');
+  };
   const fileArgument: Way = (topic, { text, fileName = 'input.jsonl', options }) => {
     writeFileSync(join(folder, 'data', fileName), text);
     return runPublish([topic, fileName, ...(options?.flags ?? [])], '');
@@ -133,7 +159,10 @@ describe('the same input in every front end', () => {
     );
     for (const [side, schema] of Object.entries(subjects))
       await registry.register(`${name}-${side}`, { ...schemas[schema], references: [] });
-    const messages = traffic.map((message) => ({ ...message, headers: { application: 'shop' } }));
+    const messages = traffic.map((message) => ({
+      ...message,
+      headers: { application: 'shop', ...Object.fromEntries(message.headers ?? []) },
+    }));
     if (messages.length > 0) await producer.send({ topic: name, messages });
     return name;
   }
@@ -181,9 +210,24 @@ describe('the same input in every front end', () => {
       if (input.options === undefined || input.options.preview !== undefined) ways.push(dashboard);
       if (!input.needsFileName) ways.push(standardInput);
       if (input.messages !== undefined) ways.push(mcpTool);
+      if (toTexts('', input).length > 0) ways.push(form, block);
       await Promise.all(ways.map((way) => check(way, input)));
     });
 });
+
+/** Returns the messages as a user types them without a format, or none if they have more than key and value. */
+function toTexts(topic: string, { messages = [], options }: PublishInput): readonly ProducerText[] {
+  const toText = (data: unknown): string => (typeof data === 'string' ? data : JSON.stringify(data));
+  const isTyped = (message: object): boolean => Object.keys(message).join() === 'key,value';
+  if (options !== undefined || !messages.every(isTyped)) return [];
+  return messages.map(Object.values).map(([key, value]) => ({
+    ...emptyText,
+    topic,
+    key: toText(key),
+    value: toText(value),
+    tombstone: value === null,
+  }));
+}
 
 function formatMessage({ key, value, headers = [], partition }: StoredMessage): string {
   const toHex = (data: string | Buffer | null | undefined) =>

@@ -3,6 +3,7 @@
  * its type. One that keeps its bytes must have a schema ID that the registry resolves to the same data.
  */
 
+import { BoundedMap } from '../../../base/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { DecodedPayload } from '../../../formats/messages/decoded.ts';
 import {
@@ -22,6 +23,7 @@ import {
 } from '../../../formats/schema/wire.ts';
 import type { TopicEncoder } from '../../schemas/encoder.ts';
 import { RegistryError, type RegistryService } from '../../schemas/registryService.ts';
+import type { StatedSchema } from './loadStatedEncoder.ts';
 import {
   EncodingError,
   encodeMessage,
@@ -41,13 +43,18 @@ export interface SchemaTarget {
    * that would lose fields. If true, fields can be lost. If false, the bytes are kept.
    */
   readonly mapsSchemaIds?: boolean | undefined;
+  /** Loads the schema that a line states. If undefined, such fields are ignored. */
+  readonly loadStated?: ((stated: StatedSchema) => Promise<PayloadEncoder>) | undefined;
 }
+
+const maxStatedSchemas = 100;
 
 export class ExportedSchemas {
   readonly #target: SchemaTarget;
   readonly #l10n: Localizer;
   readonly #onWarning: (line: number, text: string) => void;
   readonly #warnings = new Set<string>();
+  readonly #stated = new BoundedMap<string, PayloadEncoder>(maxStatedSchemas);
   readonly #schemas: TargetSchemas | undefined;
 
   constructor(target: SchemaTarget, l10n: Localizer, onWarning: (line: number, text: string) => void) {
@@ -59,7 +66,7 @@ export class ExportedSchemas {
 
   /** Returns false if `resolve` has nothing to do. Such a line needs no promise. */
   appliesTo({ members }: ParsedMessage): boolean {
-    if (this.#target.mapsSchemaIds) return true;
+    if (this.#target.mapsSchemaIds || members.has('value-format') || members.has('key-format')) return true;
     const hasChecksum = members.has('valueChecksum') || members.has('keyChecksum');
     return hasChecksum || members.has('schema') || members.has('keySchema');
   }
@@ -101,6 +108,8 @@ export class ExportedSchemas {
     const { message, members, editedSides } = parsed;
     const bytes = message[side];
     if (!bytes) return undefined;
+    if (members.has(`${side}-format`) && !encoder?.isExplicit)
+      return this.#encodeAsStated(parsed, side, line);
     if (encoder !== undefined && needsEncoding(parsed, side, encoder))
       return this.#keepType(parsed, side, encoder, line);
     if (editedSides.includes(side) || this.#target.mapsSchemaIds === false) return undefined;
@@ -122,6 +131,20 @@ export class ExportedSchemas {
     return undefined;
   }
 
+  async #encodeAsStated(
+    parsed: ParsedMessage,
+    side: RecordSide,
+    line: number,
+  ): Promise<MessageToSend | undefined> {
+    const read = (name: string): string => String(JSON.parse(parsed.members.get(`${side}-${name}`) ?? '""'));
+    const stated = { side, format: read('format'), schema: read('schema') };
+    const cacheKey = JSON.stringify(stated);
+    const encoder = this.#stated.get(cacheKey) ?? (await this.#target.loadStated?.(stated));
+    if (encoder === undefined) return undefined;
+    this.#stated.set(cacheKey, encoder);
+    return encodeMessage({ ...parsed, editedSides: [] }, new Map([[side, encoder]]), line);
+  }
+
   async #keepType(
     parsed: ParsedMessage,
     side: RecordSide,
@@ -131,7 +154,7 @@ export class ExportedSchemas {
     const { schema } = encoder;
     const exported = readExportedPayload(parsed.members, side);
     if (schema === undefined || exported === undefined) return undefined;
-    if (exported.name === schema.name && encoder.problem === undefined) return undefined;
+    if (exported.name === schema.name && encoder.conflict === undefined) return undefined;
     if (exported.name === undefined) {
       const isSelected = encoder.format.name === 'schema' && encoder.format.message !== undefined;
       if (isSelected || schema.messages.length < 2 || this.#warnings.has('unnamed')) return undefined;
@@ -148,7 +171,7 @@ export class ExportedSchemas {
       const editedSides = parsed.editedSides.filter((edited) => edited === side);
       return encodeMessage(
         { ...parsed, editedSides },
-        new Map([[side, { ...encoder, schema: typed, problem: undefined }]]),
+        new Map([[side, { ...encoder, schema: typed, conflict: undefined }]]),
         line,
       );
     }

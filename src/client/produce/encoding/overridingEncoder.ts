@@ -28,7 +28,8 @@ export class OverridingEncoder {
   encodeParsed(parsed: ParsedMessage, line: number): MessageToSend {
     const { message, members, encodedSides } = parsed;
     const editedSides = this.#isForDisplay ? [] : parsed.editedSides;
-    const decodedValue = members.has(exactFieldNames.value) ? members.get('value') : undefined;
+    const isEncoded = members.has(exactFieldNames.value) || encodedSides?.includes('value');
+    const decodedValue = isEncoded ? members.get('value') : undefined;
     const key = this.#findNewKey(message, line, decodedValue);
     if (key === undefined)
       return this.#finish(

@@ -5,6 +5,7 @@ import { fillPlaceholders } from '../../../base/localizer.ts';
 import { escapeUnprintable } from '../../../base/textWidth.ts';
 import { type DataFormat, decodeWithFormat, encodeWithFormat } from '../../../formats/kafkaFile/formats.ts';
 import { truncateText } from '../../../formats/kafkaFile/syntax.ts';
+import { listOverrides, type SchemaConflict } from '../../../formats/messages/chooseSchema.ts';
 import {
   checksumFieldNames,
   exactFieldNames,
@@ -14,7 +15,6 @@ import {
 import type { JsonMembers, ParsedMessage } from '../../../formats/messages/jsonLines/readJsonLine.ts';
 import { LineError, type LineErrorCode } from '../../../formats/messages/lineError.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';
-import type { Remedy } from '../../../formats/messages/remedy.ts';
 import { type RecordHeader, type RecordSide, readFrame } from '../../../formats/schema/wire.ts';
 import type { TopicEncoder } from '../../schemas/encoder.ts';
 
@@ -27,10 +27,8 @@ export interface PayloadEncoder {
    * default encoder of a topic, they keep their bytes.
    */
   readonly isExplicit: boolean;
-  /** The localized reason why the topic's schema cannot be chosen or used. New data is then rejected. */
-  readonly problem?: string | undefined;
-  /** True if the problem is a rule, such as ENCRYPT. A hint to bypass it would cause a leak. */
-  readonly hasRule?: boolean;
+  /** The reason why the topic's schema cannot be chosen or used. New data is then rejected. */
+  readonly conflict?: SchemaConflict | undefined;
 }
 
 export type PayloadEncoders = ReadonlyMap<RecordSide, PayloadEncoder>;
@@ -73,12 +71,13 @@ export function withOverrides(
   side: RecordSide,
   encoder: PayloadEncoder,
 ): EncodingError {
-  if (encoder.isExplicit || encoder.hasRule) return error;
-  const remedies: Remedy[] = [];
-  const goal = 'To select a schema, {0}.';
-  if (encoder.schema?.messages.length) remedies.push({ option: `${side}-message`, goal });
-  if (encoder.format.name === 'schema') remedies.push({ option: `${side}-schema`, goal });
-  remedies.push({ option: `${side}-format`, value: 'string', goal: 'To send it unchanged, {0}.' });
+  const { conflict, format, schema, isExplicit } = encoder;
+  if (conflict !== undefined) return error.withRemedies(conflict.code, ...conflict.remedies);
+  if (isExplicit) return error;
+  const remedies = listOverrides(side).filter(
+    ({ option }) => format.name === 'schema' || option !== `${side}-schema`,
+  );
+  if (schema?.messages.length) remedies.unshift({ option: `${side}-message`, goal: remedies[0]?.goal });
   return error.withRemedies(error.code, ...remedies);
 }
 
@@ -235,8 +234,8 @@ const numberPatterns: Partial<Record<DataFormat['name'], RegExp>> = {
  * Returns the bytes, or the reason why the text cannot be encoded. The reason may quote untrusted text and is
  * printed to a terminal, so its control characters are escaped.
  */
-function encodeText(text: string, { format, schema, problem }: PayloadEncoder): Uint8Array | string {
-  if (problem !== undefined) return escapeUnprintable(problem);
+function encodeText(text: string, { format, schema, conflict }: PayloadEncoder): Uint8Array | string {
+  if (conflict !== undefined) return escapeUnprintable(conflict.text);
   if (schema !== undefined) {
     const encoded = schema.encode(text);
     if (encoded.problems === undefined) return encoded.bytes;

@@ -9,9 +9,8 @@ import type { RecordSide } from '../../../formats/schema/wire.ts';
 import { type EncoderFailure, loadEncoder } from '../../schemas/encoder.ts';
 import { RegistryError } from '../../schemas/registryService.ts';
 import { OptionError } from '../optionError.ts';
-import type { PublishTopic } from './defaultEncoders.ts';
 import type { PayloadEncoder } from './payloadEncoders.ts';
-import { topicSchemaRequest } from './topicEncoders.ts';
+import { type EncodedTopic, topicSchemaRequest } from './topicEncoders.ts';
 
 export type EncoderOptions = {
   readonly [Name in `${RecordSide}-${'format' | 'schema' | 'message'}`]?: string | undefined;
@@ -29,10 +28,10 @@ export const omitSchemaId: Remedy = { option: 'no-schema-id', goal: 'To send no 
 export async function loadSelectedEncoder(
   options: EncoderOptions,
   side: RecordSide,
-  target: Omit<PublishTopic, 'service'>,
+  target: EncodedTopic,
 ): Promise<PayloadEncoder | undefined> {
   const format = parseFormatOption(options, side);
-  const requested = chooseSchema(options, side, format, target.registry !== undefined);
+  const requested = readSchemaOptions(options, side, format, target.registry !== undefined);
   if (requested === undefined) return format && { format, isExplicit: true };
   const loaded = await loadEncoder({ ...requested, topic: target.topic, side }, target);
   if (loaded.failure?.cause === 'registry') throw new RegistryError('rejected', loaded.failure.message);
@@ -55,7 +54,7 @@ function parseFormatOption(options: EncoderOptions, side: RecordSide): DataForma
 }
 
 /** Returns undefined if the side uses no schema. */
-function chooseSchema(
+function readSchemaOptions(
   options: EncoderOptions,
   side: RecordSide,
   format: DataFormat | undefined,

@@ -1,10 +1,40 @@
-/** Finds the schemas and formats that are declared for a topic, without reading its messages. */
-import { type DataFormat, readFormat } from '../../../formats/kafkaFile/formats.ts';
+/**
+ * Loads the encoders of a topic for which the user has selected none. It applies the topic's entry in
+ * `.eddy/schemas.json`, or else collects the evidence from which `chooseSchema` decides.
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { readFormat } from '../../../formats/kafkaFile/formats.ts';
+import {
+  chooseSchema,
+  describeMissingRegistry,
+  isPlainDespiteSubject,
+  listOverrides,
+  type SchemaConflict,
+  type SchemaDecision,
+  type SubjectEvidence,
+} from '../../../formats/messages/chooseSchema.ts';
+import type { Remedy } from '../../../formats/messages/remedy.ts';
 import { parseSchemaOrigin, type RequestedSchema } from '../../../formats/schema/origin.ts';
-import type { RecordSide } from '../../../formats/schema/wire.ts';
-import { type EncoderContext, type EncoderFailure, loadEncoder } from '../../schemas/encoder.ts';
-import { findTopicChoice, type TopicChoices } from '../../schemas/topicChoices.ts';
+import { type RecordSide, readFrame } from '../../../formats/schema/wire.ts';
+import { type EncoderContext, type LoadedEncoder, loadEncoder } from '../../schemas/encoder.ts';
+import { SchemaDecoder } from '../../schemas/schemaDecoder.ts';
+import { isFromOtherContext } from '../../schemas/subjectContext.ts';
+import { findTopicChoice } from '../../schemas/topicChoices.ts';
+import {
+  awaitRecentMessages,
+  type RecentMessages,
+  readRecentMessages,
+  type SampleSource,
+} from '../readRecentMessages.ts';
+import { classifyPayloads } from './classifyPayloads.ts';
 import type { PayloadEncoder, PayloadEncoders } from './payloadEncoders.ts';
+
+export interface EncodedTopic extends EncoderContext {
+  /** If undefined, the topic counts as empty. */
+  readonly service?: SampleSource | undefined;
+  readonly topic: string;
+  onWarning?(text: string, remedies?: readonly Remedy[]): void;
+}
 
 /** Selects the topic's entry in `.eddy/schemas.json`, or else its subject. */
 export const topicSchemaRequest: RequestedSchema = {
@@ -13,52 +43,172 @@ export const topicSchemaRequest: RequestedSchema = {
   message: undefined,
 };
 
-/** Returns true if the topic's entry in `.eddy/schemas.json` selects a schema. */
-export function hasSchemaEntry(choices: TopicChoices, topic: string, side: RecordSide): boolean {
-  const { file, subject } = findTopicChoice(choices, topic, side) ?? {};
-  return (file ?? subject) !== undefined || findTopicFormat(choices, topic, side)?.name === 'schema';
+const registryGraceMs = 500;
+const noMessages: RecentMessages = {
+  applications: [],
+  readAll: async () => [],
+  failure: undefined,
+  isDenied: false,
+};
+
+/** An instance reads the evidence once, so that all its messages get the same schema. */
+export class TopicEncoders {
+  readonly #target: EncodedTopic;
+  readonly #omitsId: boolean;
+  readonly #chosen = new Map<RecordSide, Promise<PayloadEncoder | undefined>>();
+  #recent: Promise<RecentMessages> | undefined;
+  #awaited: Promise<RecentMessages> | undefined;
+
+  /** @param omitsId if true, only a schema file is used, and no schema ID is written */
+  constructor(target: EncodedTopic, omitsId = false) {
+    this.#target = omitsId ? { ...target, registry: undefined } : target;
+    this.#omitsId = omitsId;
+  }
+
+  /**
+   * Returns undefined if the side is sent as typed. If no schema can be chosen, the encoder has a `conflict`,
+   * so that tombstones and exported bytes can still be sent.
+   */
+  choose(side: RecordSide): Promise<PayloadEncoder | undefined> {
+    const chosen = this.#chosen.get(side) ?? this.#choose(side);
+    this.#chosen.set(side, chosen);
+    return chosen;
+  }
+
+  /** Returns true if the encoder's file is used without a schema ID, but most recent messages have one. */
+  async lacksSchemaId(side: RecordSide, { schema }: PayloadEncoder): Promise<boolean> {
+    const { registry, choices, topic, l10n } = this.#target;
+    if (this.#omitsId || registry !== undefined || schema?.file === undefined) return false;
+    if (findTopicChoice(choices, topic, side)?.frame === 'none') return false;
+    const records = (await (await this.#readRecent()).readAll()).filter((record) => record[side] !== null);
+    const payloads = await classifyPayloads(records, side, this.#target);
+    const framed = records.filter((_, index) => payloads[index]?.content === 'framed');
+    // Avro data whose first field is null or 0 also starts like a schema ID.
+    const unframed = { [side]: { file: schema.file, frame: 'none' } };
+    const decoder = new SchemaDecoder({ choices: unframed, registry, l10n });
+    const decoded = await Promise.all(framed.map((record) => decoder.decode(record, side)));
+    return decoded.filter((payload) => payload?.json === undefined).length > records.length / 2;
+  }
+
+  async #choose(side: RecordSide): Promise<PayloadEncoder | undefined> {
+    const { choices, topic, l10n } = this.#target;
+    const { file, subject, frame, format: formatText } = findTopicChoice(choices, topic, side) ?? {};
+    // A format that is only for reading has a problem here.
+    const parsed = formatText === undefined ? undefined : readFormat(formatText, false);
+    const format = parsed !== undefined && 'value' in parsed ? parsed.value : undefined;
+    if (format !== undefined && format.name !== 'schema') return { format, isExplicit: false };
+    if ((format ?? file ?? subject) === undefined)
+      return this.#omitsId || frame === 'none' ? undefined : await this.#followEvidence(side);
+    const requested = format ?? topicSchemaRequest;
+    const encoder = toEncoder(requested, await this.#load(side, requested), side);
+    return (await this.lacksSchemaId(side, encoder))
+      ? toRejectingEncoder(describeMissingRegistry(side, l10n))
+      : encoder;
+  }
+
+  async #followEvidence(side: RecordSide): Promise<PayloadEncoder | undefined> {
+    const { service, registry, choices, topic, l10n, onWarning } = this.#target;
+    const loading = this.#load(side, topicSchemaRequest);
+    const [isSlow, recent] = await Promise.all([isRegistrySlow(loading), this.#readRecent()]);
+    if (isSlow && (await this.#needsNoRegistry(recent, side))) return undefined;
+    const loaded = await loading;
+    const subject = toSubjectEvidence(loaded);
+    let decision = await this.#decide(side, subject, recent);
+    const isIncomplete = recent.failure !== undefined && !recent.isDenied;
+    if (service && isIncomplete && subject.state === 'found' && decision.conflict !== undefined) {
+      this.#awaited ??= awaitRecentMessages(service, topic);
+      decision = await this.#decide(side, subject, await this.#awaited);
+    }
+    const { schema, conflict, warning } = decision;
+    if (warning !== undefined) onWarning?.(warning.text, warning.remedies);
+    if (schema === undefined) return conflict && toRejectingEncoder(conflict);
+    const isSelected = subject.state === 'found' && findTopicChoice(choices, topic, side)?.message;
+    const usesSubject = schema === 'subject' || (isSelected && side === 'value');
+    const encoder = usesSubject
+      ? toEncoder(topicSchemaRequest, loaded, side)
+      : { conflict, ...toEncoder(schema, await this.#load(side, schema), side) };
+    const used = encoder.schema?.registered?.subject ?? '';
+    if (isFromOtherContext(used, `${topic}-${side}`, registry?.url ?? ''))
+      onWarning?.(l10n.t('The subject {0} is from another context of the registry.', used));
+    return encoder;
+  }
+
+  async #decide(side: RecordSide, subject: SubjectEvidence, recent: RecentMessages): Promise<SchemaDecision> {
+    const { topic, l10n } = this.#target;
+    const isRegistryDown = subject.state === 'failed';
+    const applications = await classifyPayloads(recent.applications, side, this.#target, isRegistryDown);
+    const ownRecords = applications.length === 0 ? await recent.readAll() : [];
+    const own = await classifyPayloads(ownRecords, side, this.#target, isRegistryDown);
+    const isEmpty = recent.applications.length + ownRecords.length === 0;
+    let readFailure = recent.isDenied ? undefined : recent.failure;
+    if (readFailure === '') readFailure = l10n.t('A partition is unavailable, or responds too slowly.');
+    return chooseSchema({ topic, side, subject, applications, own, isEmpty, readFailure }, l10n);
+  }
+
+  /** Returns true if the values are sent as typed with any subject, and the side shows no schema. */
+  async #needsNoRegistry({ applications }: RecentMessages, side: RecordSide): Promise<boolean> {
+    const values = await classifyPayloads(applications, 'value', this.#target, true);
+    const hasFrame = applications.some(
+      ({ [side]: bytes, headers }) => bytes && readFrame(side, bytes, headers),
+    );
+    return !hasFrame && isPlainDespiteSubject(values, 'value');
+  }
+
+  #load(side: RecordSide, requested: RequestedSchema): Promise<LoadedEncoder> {
+    return loadEncoder({ ...requested, topic: this.#target.topic, side }, this.#target);
+  }
+
+  #readRecent(): Promise<RecentMessages> {
+    const { service, topic } = this.#target;
+    this.#recent ??= service === undefined ? Promise.resolve(noMessages) : readRecentMessages(service, topic);
+    return this.#recent;
+  }
 }
 
-/** Returns the topic's `format` in `.eddy/schemas.json`, unless that format is only for reading. */
-export function findTopicFormat(
-  choices: TopicChoices,
-  topic: string,
-  side: RecordSide,
-): DataFormat | undefined {
-  const text = findTopicChoice(choices, topic, side)?.format;
-  const parsed = text === undefined ? undefined : readFormat(text, false);
-  return parsed !== undefined && 'value' in parsed ? parsed.value : undefined;
-}
-
-/**
- * Loads the topic's format, or else the schema that the Publish form suggests. A side that has neither gets
- * no encoder.
- */
+/** Returns the encoders for a sample of the topic, or the first conflict. */
 export async function loadTopicEncoders(
   topic: string,
-  context: EncoderContext,
+  context: Omit<EncodedTopic, 'topic'>,
   sides: readonly RecordSide[] = ['key', 'value'],
-): Promise<{ readonly encoders: PayloadEncoders } | { readonly failure: EncoderFailure }> {
+): Promise<{ readonly encoders: PayloadEncoders } | { readonly conflict: SchemaConflict }> {
+  const topicEncoders = new TopicEncoders({ ...context, topic });
   const encoders = new Map<RecordSide, PayloadEncoder>();
   for (const side of sides) {
-    const format = findTopicFormat(context.choices, topic, side);
-    if (format !== undefined && format.name !== 'schema') {
-      encoders.set(side, { format, isExplicit: false });
-      continue;
-    }
-    const requested = format ?? topicSchemaRequest;
-    const loaded = await loadEncoder({ ...requested, topic, side }, context);
-    if (loaded.failure === undefined) {
-      const schema = loaded.encoder;
-      encoders.set(side, {
-        format: { ...requested, name: 'schema', kind: schema.kind },
-        schema,
-        isExplicit: false,
-      });
-      continue;
-    }
-    const isMissing = loaded.failure.cause === 'noRegistry' || loaded.failure.toRegister !== undefined;
-    if (!isMissing || hasSchemaEntry(context.choices, topic, side)) return { failure: loaded.failure };
+    const encoder = await topicEncoders.choose(side);
+    if (encoder?.conflict !== undefined) return { conflict: encoder.conflict };
+    if (encoder !== undefined) encoders.set(side, encoder);
   }
   return { encoders };
+}
+
+function isRegistrySlow(request: Promise<unknown>): Promise<boolean> {
+  return Promise.race([request.then(() => false), sleep(registryGraceMs, true, { ref: false })]);
+}
+
+function toSubjectEvidence(loaded: LoadedEncoder): SubjectEvidence {
+  if (loaded.failure === undefined) {
+    const { registered, name, messages } = loaded.encoder;
+    const typeNames = messages.length > 0 || name === undefined ? messages : [name];
+    return { state: 'found', name: registered?.subject ?? '', typeNames };
+  }
+  const { cause, message: reason, toRegister } = loaded.failure;
+  if (cause === 'noRegistry') return { state: 'noRegistry' };
+  if (toRegister !== undefined) return { state: 'absent' };
+  return { state: ({ registry: 'failed', rule: 'hasRule', schema: 'unusable' } as const)[cause], reason };
+}
+
+function toEncoder(requested: RequestedSchema, loaded: LoadedEncoder, side: RecordSide): PayloadEncoder {
+  if (loaded.failure === undefined) {
+    const schema = loaded.encoder;
+    return { format: { ...requested, name: 'schema', kind: schema.kind }, schema, isExplicit: false };
+  }
+  const { cause, message: text } = loaded.failure;
+  if (cause === 'rule') return toRejectingEncoder({ code: 'schemaRule', text, remedies: [] });
+  const code = cause === 'registry' ? 'registryFailure' : 'unusableSchema';
+  return toRejectingEncoder({ code, text, remedies: listOverrides(side) });
+}
+
+/** The encoder writes nothing, so its kind is arbitrary. */
+export function toRejectingEncoder(conflict: SchemaConflict): PayloadEncoder {
+  return { format: { ...topicSchemaRequest, name: 'schema', kind: 'AVRO' }, isExplicit: false, conflict };
 }

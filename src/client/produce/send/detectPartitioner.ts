@@ -4,17 +4,22 @@
  */
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { ClusterService } from '../../clusterService.ts';
-import { trySampleTopic } from '../../formats/loadTopicShape.ts';
-import { hashKey, type PartitionerName, partitionerNames, partitionForKey } from './partitioner.ts';
+import { readRecentMessages } from '../readRecentMessages.ts';
+import {
+  hashKey,
+  type KeyRouting,
+  type PartitionerName,
+  partitionerNames,
+  partitionForKey,
+  toKeyName,
+} from './partitioner.ts';
 
-export type KeySampleSource = Pick<ClusterService, 'offsets' | 'read' | 'listOwnRanges'>;
-
-type Detection = Promise<{
-  /** Undefined if the sample is inconclusive. */
-  readonly partitioner: PartitionerName | undefined;
-  /** False if a part of the topic could not be read in time. */
-  readonly isComplete: boolean;
-}>;
+type Detection = Promise<
+  KeyRouting & {
+    /** True if the hash is only the default, because a part of the topic could not be read in time. */
+    readonly isUnread: boolean;
+  }
+>;
 
 interface KeyPlacement {
   readonly key: Uint8Array;
@@ -26,14 +31,10 @@ const maxAgeMs = 10_000;
 /** The limit for the probability that a hash matches the sample by chance. */
 const maxChance = 0.01;
 
-const detections = new WeakMap<KeySampleSource, Map<string, Detection>>();
+const detections = new WeakMap<ClusterService, Map<string, Detection>>();
 
 /** Never rejects. */
-export function detectPartitioner(
-  service: KeySampleSource,
-  topic: string,
-  partitionCount: number,
-): Detection {
+export function detectPartitioner(service: ClusterService, topic: string, partitionCount: number): Detection {
   const cache = detections.get(service) ?? new Map<string, Detection>();
   detections.set(service, cache);
   const cacheKey = `${topic} ${partitionCount}`;
@@ -46,24 +47,40 @@ export function detectPartitioner(
 }
 
 /** The messages of applications take precedence. Eddy's own messages decide for a topic that was imported. */
-async function sampleKeys(service: KeySampleSource, topic: string, partitionCount: number): Detection {
-  let isComplete = true;
-  const onIncomplete = (): void => {
-    isComplete = false;
-  };
-  let hasOwnMessages = false;
-  const others = await trySampleTopic(service, topic, {
-    onIncomplete,
-    async listSkipped() {
-      const ranges = await service.listOwnRanges(topic);
-      hasOwnMessages = ranges.length > 0;
-      return ranges;
-    },
-  });
-  let partitioner = inferPartitioner(others, partitionCount);
-  if (partitioner === undefined && hasOwnMessages && isComplete)
-    partitioner = inferPartitioner(await trySampleTopic(service, topic, { onIncomplete }), partitionCount);
-  return { partitioner, isComplete };
+async function sampleKeys(service: ClusterService, topic: string, partitionCount: number): Detection {
+  const { applications, readAll, failure } = await readRecentMessages(service, topic);
+  let detected = inferPartitioner(applications, partitionCount);
+  if (detected === undefined && failure === undefined)
+    detected = inferPartitioner(await readAll(), partitionCount);
+  const partitioner = detected ?? 'murmur2';
+  const keyPartitions = findOtherPartitions(applications, partitionCount, partitioner);
+  const followsKeys = keyPartitions.size > 0 && (await isCompacted(service, topic).catch(() => false));
+  const isUnread = detected === undefined && failure !== undefined;
+  return { partitioner, keyPartitions: followsKeys ? keyPartitions : undefined, isUnread };
+}
+
+async function isCompacted(service: ClusterService, topic: string): Promise<boolean> {
+  const [configs = []] = (await service.admin.describeTopicConfigs([topic])).values.values();
+  return configs.some(({ name, value }) => name === 'cleanup.policy' && value?.includes('compact'));
+}
+
+/** Returns the keys that are in exactly one partition, if the hash selects another one. */
+function findOtherPartitions(
+  sample: readonly StoredRecord[],
+  partitionCount: number,
+  partitioner: PartitionerName,
+): ReadonlyMap<string, number> {
+  // A tombstone may be an earlier deletion that missed its key.
+  const stored = sample.filter(({ value }) => value !== null);
+  const found = new Map<string, number>();
+  for (const { key, partition } of stored) {
+    if (key === null || partitionForKey(key, partitionCount, partitioner) === partition) continue;
+    const isInSeveral = stored.some(
+      (other) => other.partition !== partition && other.key && Buffer.compare(other.key, key) === 0,
+    );
+    if (!isInSeveral) found.set(toKeyName(key), partition);
+  }
+  return found;
 }
 
 /** Returns the partitioner that explains the majority of the keys. The more common one wins a tie. */
@@ -75,7 +92,7 @@ export function inferPartitioner(
   for (const { key, value, partition } of sample) {
     // A tombstone may be an earlier deletion that missed its key. librdkafka does not hash an empty key.
     if (value === null || !key?.length) continue;
-    placements.set(`${partition} ${Buffer.from(key).toString('latin1')}`, { key, partition });
+    placements.set(`${partition} ${toKeyName(key)}`, { key, partition });
   }
   const matchCounts = partitionerNames.map(
     (name) =>

@@ -15,7 +15,7 @@ import {
   writeRecordPrefix,
 } from '../../../formats/protocol/records.ts';
 import { VarintReader, VarintWriter, varintSize } from '../../../formats/protocol/recordVarints.ts';
-import { hashKey, type PartitionerName } from './partitioner.ts';
+import { hashKey } from './partitioner.ts';
 
 /** Each message has one row of numbers. `start` and `size` locate its key, value and headers. */
 const column = { start: 0, size: 1, timestamp: 2, partition: 3, keyHash: 4 } as const;
@@ -89,15 +89,18 @@ export class PackedMessages {
     return partition === absent ? undefined : partition;
   }
 
-  /** Returns undefined if the message has no key. */
-  keyHashAt(index: number, partitioner: PartitionerName = 'murmur2'): number | undefined {
+  /** Returns the murmur2 hash, or undefined if the message has no key. */
+  keyHashAt(index: number): number | undefined {
     const hash = this.#read(index, column.keyHash);
-    if (hash === absent) return undefined;
-    if (partitioner === 'murmur2') return hash;
+    return hash === absent ? undefined : hash;
+  }
+
+  /** The message must have a key. */
+  keyAt(index: number): Uint8Array {
     const fields = this.#fields.buffer.subarray(this.#read(index, column.start));
     const reader = new VarintReader(fields);
     const keyLength = reader.varint();
-    return hashKey(fields.subarray(reader.position, reader.position + keyLength), partitioner);
+    return fields.subarray(reader.position, reader.position + keyLength);
   }
 
   /**

@@ -20,6 +20,23 @@ const hashByPartitioner: Readonly<Record<PartitionerName, HashName>> = {
   'murmur2-unsigned': 'unsigned murmur2',
 };
 
+/** Selects the partitions of a topic's keys. */
+export interface KeyRouting {
+  readonly partitioner: PartitionerName;
+  /** The keys of a compacted topic that are stored in another partition than their hash, by `toKeyName`. */
+  readonly keyPartitions?: ReadonlyMap<string, number> | undefined;
+}
+
+export function toKeyName(key: Uint8Array): string {
+  return Buffer.from(key).toString('latin1');
+}
+
+export function routeKey(key: Uint8Array, partitions: number, routing: KeyRouting | undefined): number {
+  return (
+    routing?.keyPartitions?.get(toKeyName(key)) ?? partitionForKey(key, partitions, routing?.partitioner)
+  );
+}
+
 /** Returns the partition for a key. The default matches Java, KafkaJS and franz-go. */
 export function partitionForKey(
   key: Uint8Array,

@@ -6,7 +6,7 @@ import { findTopicInfo } from '../../connection/metadata.ts';
 import { brokerError } from '../../errors.ts';
 import type { ClusterInfo } from '../../model.ts';
 import type { PackedMessages } from './packedMessages.ts';
-import { type PartitionerName, StickyPartition } from './partitioner.ts';
+import { type KeyRouting, routeKey, StickyPartition } from './partitioner.ts';
 import type { PartitionBatch } from './sendBatch.ts';
 import { SendError } from './sendError.ts';
 
@@ -26,7 +26,7 @@ export interface SendInput {
 interface TopicRound {
   readonly topic: string;
   readonly partitionCount: number;
-  readonly partitioner: PartitionerName | undefined;
+  readonly routing: KeyRouting | undefined;
   readonly sticky: StickyPartition;
   readonly batchByPartition: PartitionBatch[];
 }
@@ -42,7 +42,7 @@ export class RoundPlanner {
     input: SendInput,
     start: number,
     cluster: ClusterInfo,
-    partitioners: ReadonlyMap<string, PartitionerName>,
+    partitioners: ReadonlyMap<string, KeyRouting>,
   ): { readonly batches: readonly PartitionBatch[]; readonly next: number } {
     const { messages: source } = input;
     const createdAtMs = Date.now();
@@ -70,11 +70,11 @@ export class RoundPlanner {
     return { batches, next: index };
   }
 
-  #startRound(topic: string, cluster: ClusterInfo, partitioner: PartitionerName | undefined): TopicRound {
+  #startRound(topic: string, cluster: ClusterInfo, routing: KeyRouting | undefined): TopicRound {
     const sticky = this.#stickyPartitions.get(topic) ?? new StickyPartition(Math.random);
     this.#stickyPartitions.set(topic, sticky);
     const partitionCount = findTopicInfo(cluster, topic)?.partitions.length ?? 0;
-    return { topic, partitionCount, partitioner, sticky, batchByPartition: [] };
+    return { topic, partitionCount, routing, sticky, batchByPartition: [] };
   }
 }
 
@@ -83,8 +83,8 @@ export async function choosePartitioners(
   input: SendInput,
   cluster: ClusterInfo,
   { choosePartitioner }: ProduceOptions,
-): Promise<ReadonlyMap<string, PartitionerName>> {
-  const partitioners = new Map<string, PartitionerName>();
+): Promise<ReadonlyMap<string, KeyRouting>> {
+  const partitioners = new Map<string, KeyRouting>();
   if (choosePartitioner === undefined) return partitioners;
   for (const { name, partitions } of cluster.topics) {
     if (partitions.length > 1 && hasKeyToHash(input, name))
@@ -102,11 +102,13 @@ function hasKeyToHash({ messages, topicAt }: SendInput, topic: string): boolean 
 }
 
 function choosePartition(messages: PackedMessages, index: number, size: number, round: TopicRound): number {
-  const { topic, partitionCount: count, sticky } = round;
+  const { topic, partitionCount: count, sticky, routing } = round;
   const partition = messages.partitionAt(index);
   if (partition === undefined) {
-    const keyHash = messages.keyHashAt(index, round.partitioner);
-    return keyHash === undefined ? sticky.next(size, count) : keyHash % count;
+    const keyHash = messages.keyHashAt(index);
+    if (keyHash === undefined) return sticky.next(size, count);
+    const isDefault = routing === undefined || (routing.partitioner === 'murmur2' && !routing.keyPartitions);
+    return isDefault ? keyHash % count : routeKey(messages.keyAt(index), count, routing);
   }
   if (Number.isInteger(partition) && partition >= 0 && partition < count) return partition;
   const detail = `Topic ${topic} has no partition ${partition}. It has ${count} ${count === 1 ? 'partition' : 'partitions'}, numbered from 0.`;

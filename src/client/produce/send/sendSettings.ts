@@ -1,9 +1,9 @@
 /** Selects the partitioner and the compression for one run: a command, a file, or a click on Publish. */
 import type { Remedy } from '../../../formats/messages/remedy.ts';
-import type { ProduceOptions } from '../../clusterService.ts';
+import type { ClusterService, ProduceOptions } from '../../clusterService.ts';
 import type { CompressionChoice } from './batchCompression.ts';
-import { detectPartitioner, type KeySampleSource } from './detectPartitioner.ts';
-import { type PartitionerName, partitionerNames } from './partitioner.ts';
+import { detectPartitioner } from './detectPartitioner.ts';
+import { type KeyRouting, partitionerNames } from './partitioner.ts';
 
 export const partitionerChoices = ['auto', ...partitionerNames] as const;
 
@@ -16,7 +16,7 @@ export interface SendChoices {
 export type SendSettings = Pick<ProduceOptions, 'choosePartitioner' | 'compression' | 'awaitsRecovery'>;
 
 /** Returns the settings of the editor and the dashboard. */
-export function followTopic(service: KeySampleSource): SendSettings {
+export function followTopic(service: ClusterService): SendSettings {
   return createSendSettings(service, { compression: 'auto' }, () => {});
 }
 
@@ -25,20 +25,20 @@ export function followTopic(service: KeySampleSource): SendSettings {
  * @param onWarning receives at most one text per topic
  */
 export function createSendSettings(
-  service: KeySampleSource,
+  service: ClusterService,
   { partitioner = 'auto', compression }: SendChoices,
   onWarning: (text: string, remedies: readonly Remedy[]) => void,
 ): SendSettings {
-  const choose = async (topic: string, partitionCount: number): Promise<PartitionerName> => {
-    if (partitioner !== 'auto') return partitioner;
+  const choose = async (topic: string, partitionCount: number): Promise<KeyRouting> => {
+    if (partitioner !== 'auto') return { partitioner };
     const detected = await detectPartitioner(service, topic, partitionCount);
-    if (detected.partitioner === undefined && !detected.isComplete)
+    if (detected.isUnread)
       onWarning(`Eddy could not read ${topic} to detect its partitioner, and uses murmur2.`, [
         { option: 'partitioner', goal: 'To select one, {0}.' },
       ]);
-    return detected.partitioner ?? 'murmur2';
+    return detected;
   };
-  const chosen = new Map<string, Promise<PartitionerName>>();
+  const chosen = new Map<string, Promise<KeyRouting>>();
   return {
     compression,
     choosePartitioner(topic, partitionCount) {

@@ -200,7 +200,7 @@ export function looksLikeMessage(line: string): boolean {
   return exportFieldNames.has(firstName) && /\bvalue["']?\s*:/.test(line);
 }
 
-/** The fields that exports write. */
+/** The fields that exports and samples write. */
 export const exportFieldNames: ReadonlySet<string> = new Set([
   'topic',
   'partition',
@@ -216,6 +216,10 @@ export const exportFieldNames: ReadonlySet<string> = new Set([
   'headers',
   'size',
   'transaction',
+  'key-format',
+  'key-schema',
+  'value-format',
+  'value-schema',
 ]);
 
 export function isBase64(value: unknown): value is { readonly base64: string } {

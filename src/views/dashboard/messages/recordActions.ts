@@ -91,6 +91,13 @@ export class RecordActions {
       const isError = record.headers.map((header) => failure.has(header) || isRetryHeader(header));
       text = { ...text, topic, headers: text.headers.filter((_, index) => !isError[index]) };
     }
+    // A field without a format would get the topic's schema, and so become another key or value.
+    if (topic === undefined && this.#frame.connection?.registry !== undefined)
+      text = {
+        ...text,
+        keyFormat: text.keyFormat || (text.key && 'string'),
+        valueFormat: text.valueFormat || (text.value && 'string'),
+      };
     let draft: Draft = { ...text, copies: 1, stopAfter: null };
     if (topic === undefined && record.key !== null && (await this.#isCompacted(record.topic))) {
       const { key, keyFormat } = text;

@@ -1,8 +1,10 @@
 /** Loads the schemas for suggestions and warnings in the background, and detects newly registered ones. */
+
 import { inBackground } from '../../../client/connection/inBackground.ts';
-import type { EncoderRequest, LoadedEncoder, TopicEncoder } from '../../../client/schemas/encoder.ts';
+import type { PayloadEncoder } from '../../../client/produce/encoding/payloadEncoders.ts';
+import type { TopicEncoders } from '../../../client/produce/encoding/topicEncoders.ts';
+import type { EncoderRequest, LoadedEncoder } from '../../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../../client/schemas/recentEncoders.ts';
-import { parseSchemaOrigin } from '../../../formats/schema/origin.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
 import { schemasTopic } from '../../../services/clusters/live/registryWatcher.ts';
 import type { DashboardFrame } from '../viewSession.ts';
@@ -16,6 +18,8 @@ export class AdvisorEncoders {
   readonly #frame: EncoderFrame;
   readonly #deps: { readonly formSchemas: FormSchemas };
   readonly #cache = new RecentEncoders();
+  /** The evidence stays until the next suggestion, so that typing reads nothing. */
+  readonly #topics = new Map<string, Promise<TopicEncoders>>();
   readonly #registryWatch = new OffsetWatch();
   /** The results of `loadDefault` since the last `clear`. */
   #defaults: { readonly topic: string; readonly side: RecordSide; readonly id: number | undefined }[] = [];
@@ -27,6 +31,7 @@ export class AdvisorEncoders {
 
   clear(): void {
     this.#cache.clear();
+    this.#topics.clear();
     this.#defaults = [];
   }
 
@@ -38,9 +43,9 @@ export class AdvisorEncoders {
   }
 
   /** Loads the topic's default schema. `poll` reports when it changes. */
-  async loadDefault(topic: string, side: RecordSide): Promise<TopicEncoder | undefined> {
-    const encoder = await this.#findDefault(topic, side);
-    this.#defaults.push({ topic, side, id: encoder?.id });
+  async loadDefault(topic: string, side: RecordSide): Promise<PayloadEncoder | undefined> {
+    const encoder = await this.choose(topic, side);
+    this.#defaults.push({ topic, side, id: encoder?.schema?.id });
     return encoder;
   }
 
@@ -51,16 +56,23 @@ export class AdvisorEncoders {
     if (!cluster?.topics.some(({ name }) => name === schemasTopic)) return;
     await this.#registryWatch.poll(connection.service, schemasTopic, async () => {
       this.#cache.clear();
+      this.#topics.clear();
       for (const { topic, side, id } of this.#defaults) {
-        const current = await this.#findDefault(topic, side);
-        if (current?.id !== id) return await onChange();
+        const current = await this.choose(topic, side);
+        if (current?.schema?.id !== id) return await onChange();
       }
     });
   }
 
-  async #findDefault(topic: string, side: RecordSide): Promise<TopicEncoder | undefined> {
-    const origin = parseSchemaOrigin('');
-    const loaded = await this.load({ topic, side, origin, kind: undefined, message: undefined });
-    return loaded.failure ? undefined : loaded.encoder;
+  /** Returns the encoder of a side without a format. The form shows a conflict elsewhere. */
+  async choose(topic: string, side: RecordSide): Promise<PayloadEncoder | undefined> {
+    const { service, registry } = this.#frame.connection ?? {};
+    // Without a registry, the recent messages cannot select a schema.
+    const opened =
+      this.#topics.get(topic) ??
+      this.#deps.formSchemas.openTopic({ service: registry && service, registry, topic });
+    this.#topics.set(topic, opened);
+    const encoder = await inBackground(async () => (await opened).choose(side));
+    return encoder?.conflict === undefined ? encoder : undefined;
   }
 }

@@ -24,6 +24,8 @@ export interface FileSettings {
   readonly options: FileOptions;
   readonly encoders: PayloadEncoders;
   readonly limits: TopicLimits;
+  /** Set if the user has selected the exported partitions, because Eddy could not check them. */
+  readonly keepsPartition?: boolean;
 }
 
 export interface FileInput extends FileSettings {

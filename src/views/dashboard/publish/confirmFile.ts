@@ -7,7 +7,13 @@ import type { FileSettings, FileSummary, FileTarget } from './checkFile.ts';
 import { describeFileOptions, toOptionNames } from './fileOptions.ts';
 import { describeEncoders, getUnencodedLabel } from './topicEncoding.ts';
 
-export type FileChoice = 'publish' | 'keepPartitions' | 'unencoded' | 'currentTime' | 'options';
+export type FileChoice =
+  | 'publish'
+  | 'keepPartitions'
+  | 'keepAfterError'
+  | 'unencoded'
+  | 'currentTime'
+  | 'options';
 
 /** Returns undefined if the user cancels. */
 export async function confirmFile(

@@ -4,7 +4,7 @@
  */
 
 import type { ClusterProfile } from '../../../client/model.ts';
-import { DefaultEncoders } from '../../../client/produce/encoding/defaultEncoders.ts';
+import { TopicEncoders } from '../../../client/produce/encoding/topicEncoders.ts';
 import { loadEncoder, type RegistrationHint } from '../../../client/schemas/encoder.ts';
 import { readSchemaFile } from '../../../client/schemas/schemaFile.ts';
 import { isUserTopic } from '../../../formats/naming/derivedTopics.ts';
@@ -24,10 +24,8 @@ export function createPublishActions(inputs: ActionInputs) {
   const formSchemas: FormSchemas = {
     l10n: host.l10n,
     load: async (request, registry) => loadEncoder(request, await createEncoderContext(inputs, registry)),
-    async showsSchema(service, topic, side) {
-      const context = await createEncoderContext(inputs, undefined);
-      return await new DefaultEncoders({ ...context, service, topic, onWarning: () => {} }).showsSchema(side);
-    },
+    openTopic: async (target) =>
+      new TopicEncoders({ ...(await createEncoderContext(inputs, target.registry)), ...target }),
     pick: (topic, side, registry) => pickSchema(inputs, topic, side, registry),
     open: ({ file, registered }) => openSchema(host, { ...registered, file }),
     register: (hint) =>

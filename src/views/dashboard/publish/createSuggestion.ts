@@ -76,15 +76,15 @@ export async function createSuggestion(
   };
   const [key, value] = await Promise.all([loadDefault('key'), loadDefault('value')]);
   if (selected.origin === 'code') {
-    const sample = value
+    const sample = value?.schema
       ? selected.sample
       : await applySchemaFile(topic, selected.sample, (request) => sources.encoders.load(request));
     const suggestion = suggestWithoutMessages({ key, value }, sample, found?.serializers, l10n);
     // A schema replaces the sample's value and its notes.
-    const noted = value === undefined ? selected.noted : [];
+    const noted = value?.schema === undefined ? selected.noted : [];
     return { ...sources.publishedValues.updateLabel(topic, suggestion, l10n), ...choices, noted };
   }
-  const encoders = { ...(key && { key }), ...(value && { value }) };
+  const encoders = { ...(key?.schema && { key: key.schema }), ...(value?.schema && { value: value.schema }) };
   let copied: CopySource = {
     typeName: choices.typeName,
     shape: selected.shape,

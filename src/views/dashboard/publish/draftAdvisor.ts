@@ -19,7 +19,7 @@ import type {
 } from '../../../formats/messages/shape/declaredPayload.ts';
 import { describeDuplicateIds } from '../../../formats/messages/shape/describeIds.ts';
 import { listShapes, type TopicShape } from '../../../formats/messages/shape/topicShape.ts';
-import { withEncoders } from '../../../services/run/planEncoders.ts';
+import { type EncoderChooser, withEncoders } from '../../../services/run/planEncoders.ts';
 import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
 import type { AdvisorDependencies } from './advisorDependencies.ts';
 import { AdvisorEncoders, type EncoderFrame } from './advisorEncoders.ts';
@@ -213,7 +213,7 @@ export class DraftAdvisor {
   /** Posts the warnings for a draft. An invalid draft has none, because publishing reports its errors. */
   async check(id: number, draft: Draft): Promise<void> {
     await this.#declared?.loaded;
-    const planned = await this.#plan(draft);
+    const planned = await this.#plan(draft, (topic, side) => this.#encoders.choose(topic, side));
     const warnings = planned ? this.findWarnings(planned) : [];
     this.#frame.post({ type: 'draftWarnings', id, warnings, ...(planned && this.ids.check(planned)) });
   }
@@ -362,10 +362,10 @@ export class DraftAdvisor {
     return 'plan' in planned ? { draft, plan: planned.plan, functions } : undefined;
   }
 
-  async #plan(draft: Draft): Promise<PlannedDraft | undefined> {
+  async #plan(draft: Draft, choose?: EncoderChooser): Promise<PlannedDraft | undefined> {
     const planned = await this.#planText(draft);
     if (planned === undefined) return undefined;
-    const loaded = await withEncoders(planned.plan, (request) => this.#encoders.load(request));
+    const loaded = await withEncoders(planned.plan, (request) => this.#encoders.load(request), choose);
     return 'plan' in loaded ? { ...planned, plan: loaded.plan } : undefined;
   }
 }

@@ -1,8 +1,10 @@
 /** Inspects the Publish form, and detects the topic's hash in the background for the key's partition. */
 
+import { isDeepStrictEqual } from 'node:util';
+import type { ClusterService } from '../../../client/clusterService.ts';
 import type { ClusterInfo } from '../../../client/model.ts';
-import { detectPartitioner, type KeySampleSource } from '../../../client/produce/send/detectPartitioner.ts';
-import type { PartitionerName } from '../../../client/produce/send/partitioner.ts';
+import { detectPartitioner } from '../../../client/produce/send/detectPartitioner.ts';
+import type { KeyRouting } from '../../../client/produce/send/partitioner.ts';
 import type { DashboardFrame } from '../viewSession.ts';
 import { inspectDraft, type TopicDefaults, type TopicNameRules } from './inspectDraft.ts';
 import type { DraftInfo } from './publishProtocol.ts';
@@ -16,8 +18,8 @@ export class DraftInspector {
   readonly #frame: DashboardFrame;
   readonly #deps: InspectorDependencies;
   readonly #onChange: () => void;
-  #target: { readonly service: KeySampleSource; readonly topic: string } | undefined;
-  #detected: PartitionerName | undefined;
+  #target: { readonly service: ClusterService; readonly topic: string } | undefined;
+  #detected: KeyRouting | undefined;
   #isExpired = false;
 
   constructor(frame: DashboardFrame, dependencies: InspectorDependencies, onChange: () => void) {
@@ -30,8 +32,8 @@ export class DraftInspector {
     const { cluster } = this.#frame;
     if (cluster === undefined) return undefined;
     const fields = { topic, key, keyFormat, rules: this.#deps.rules, defaults: this.#deps.topicDefaults() };
-    const partitioner = key === '' ? undefined : this.#findPartitioner(cluster, topic);
-    return inspectDraft({ ...fields, cluster, partitioner });
+    const routing = key === '' ? undefined : this.#findPartitioner(cluster, topic);
+    return inspectDraft({ ...fields, cluster, routing });
   }
 
   /** Lets the next `inspect` sample the topic again. An idle form reads nothing. */
@@ -40,7 +42,7 @@ export class DraftInspector {
   }
 
   /** Returns the last detected hash of the topic. */
-  #findPartitioner(cluster: ClusterInfo, topic: string): PartitionerName | undefined {
+  #findPartitioner(cluster: ClusterInfo, topic: string): KeyRouting | undefined {
     const service = this.#frame.connection?.service;
     const partitionCount = cluster.topics.find(({ name }) => name === topic)?.partitions.length ?? 0;
     if (service === undefined || partitionCount < 2) return undefined;
@@ -50,12 +52,12 @@ export class DraftInspector {
     return this.#detected;
   }
 
-  async #detect(service: KeySampleSource, topic: string, partitionCount: number): Promise<void> {
+  async #detect(service: ClusterService, topic: string, partitionCount: number): Promise<void> {
     this.#isExpired = false;
     const target = { service, topic };
     this.#target = target;
-    const { partitioner: detected } = await detectPartitioner(service, topic, partitionCount);
-    if (this.#target !== target || detected === this.#detected) return;
+    const detected = await detectPartitioner(service, topic, partitionCount);
+    if (this.#target !== target || isDeepStrictEqual(detected, this.#detected)) return;
     this.#detected = detected;
     this.#onChange();
   }

@@ -5,11 +5,9 @@
 
 import { basename } from 'node:path';
 import type { Localizer } from '../../../base/localizer.ts';
-import type { ClusterService } from '../../../client/clusterService.ts';
-import { isRegistrySlow } from '../../../client/produce/encoding/defaultEncoders.ts';
-import { topicSchemaRequest } from '../../../client/produce/encoding/topicEncoders.ts';
+import type { PayloadEncoder } from '../../../client/produce/encoding/payloadEncoders.ts';
+import type { EncodedTopic, TopicEncoders } from '../../../client/produce/encoding/topicEncoders.ts';
 import type {
-  EncoderFailure,
   EncoderRequest,
   LoadedEncoder,
   RegistrationHint,
@@ -23,19 +21,21 @@ import { schemaExampleText } from '../../../formats/kafkaFile/schemaExample.ts';
 import { type SchemaFormat, writeSchemaFormat } from '../../../formats/kafkaFile/schemaFormat.ts';
 import { parseSchemaFormat, tryEncoding } from '../../../formats/kafkaFile/schemaUses.ts';
 import type { TemplateFunctions } from '../../../formats/kafkaFile/template.ts';
+import type { OptionName } from '../../../formats/messages/remedy.ts';
 import { formatNameByKind } from '../../../formats/schema/origin.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
-import { withEncoders } from '../../../services/run/planEncoders.ts';
-import type { DashboardFrame } from '../viewSession.ts';
+import { acceptUnquotedKey, withEncoders } from '../../../services/run/planEncoders.ts';
+import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
 import { type CompletionSources, completeValue } from './completeValue.ts';
 import type { SchemaStatus } from './publishProtocol.ts';
-import type { Draft, PublishRequest, SchemaAction, SchemaField } from './publishRequests.ts';
+import type { PublishRequest, SchemaAction, SchemaField } from './publishRequests.ts';
 
 export interface FormSchemas {
   readonly l10n: Localizer;
   load(request: EncoderRequest, registry: RegistryService | undefined): Promise<LoadedEncoder>;
-  /** Returns true if the topic's entry or its recent messages show a schema. */
-  showsSchema(service: ClusterService, topic: string, side: RecordSide): Promise<boolean>;
+  openTopic(
+    target: Pick<EncodedTopic, 'service' | 'registry' | 'topic' | 'onWarning'>,
+  ): Promise<TopicEncoders>;
   /** Prompts for a schema. Returns undefined if the user cancels. */
   pick(
     topic: string,
@@ -53,6 +53,7 @@ export class DraftSchemas {
   readonly #deps: FormSchemas;
   readonly #loadTemplates: () => Promise<TemplateFunctions>;
   readonly #encoderCache = new RecentEncoders();
+  readonly #topicCache = new RecentEncoders<TopicEncoders>();
   /**
    * The most recently checked content of the key field and of the value field. Check results for older
    * content are discarded.
@@ -73,42 +74,21 @@ export class DraftSchemas {
       this.#frame.post({ type: 'schemaStatus', about: { side, topic, format, schema }, status });
   }
 
-  /** Adds the current encoders to the plan of a draft. */
-  async loadForSend(
-    draft: Draft,
-    plan: ProducerPlan,
-    registry: RegistryService | undefined,
-  ): Promise<{ readonly plan: ProducerPlan } | { readonly failure: EncoderFailure }> {
-    for (const side of ['key', 'value'] as const) {
-      if (side === 'key' ? draft.key === '' : draft.tombstone) continue;
-      const format = draft[`${side}Format`];
-      const failure = await this.#findHiddenSchema({
-        side,
-        topic: draft.topic,
-        format,
-        schema: '',
-        text: null,
-      });
-      if (failure !== undefined) return { failure };
-    }
-    return await withEncoders(plan, (request) => this.#deps.load(request, registry));
-  }
-
-  /** Returns the failure that hides the schema of the topic from a field without a format. */
-  async #findHiddenSchema(field: SchemaField): Promise<EncoderFailure | undefined> {
-    const { connection } = this.#frame;
-    if (field.format !== '' || connection?.registry === undefined) return undefined;
-    const loading = this.#load(field).then(({ failure }) =>
-      failure?.cause === 'registry' || failure?.cause === 'rule' ? failure : undefined,
-    );
-    if (!(await isRegistrySlow(loading)) && (await loading)?.cause !== 'registry') return await loading;
-    const showsSchema = await this.#deps.showsSchema(connection.service, field.topic, field.side);
-    return showsSchema ? await loading : undefined;
+  /** Adds the current encoders to the plan of a draft, and refreshes the schemas that the form shows. */
+  async loadForSend(plan: ProducerPlan, { service, registry }: SessionConnection) {
+    const warnings: string[] = [];
+    const onWarning = (text: string) => warnings.push(text);
+    const encoders = await this.#deps.openTopic({ service, registry, topic: plan.topic.text, onWarning });
+    const load = (request: EncoderRequest) => this.#deps.load(request, registry);
+    const loaded = await withEncoders(plan, load, (_, side) => encoders.choose(side));
+    if ('failure' in loaded || Object.keys(loaded.plan.encoders ?? {}).length > 0) void this.recheck();
+    return 'plan' in loaded ? { ...loaded, warnings } : loaded;
   }
 
   /** Clears the cache and checks again, because the registry or a schema file may have changed. */
   async recheck(): Promise<void> {
     this.#encoderCache.clear();
+    this.#topicCache.clear();
     await Promise.all([...this.#latestFields.values()].map((field) => this.check({ ...field })));
   }
 
@@ -121,9 +101,9 @@ export class DraftSchemas {
       now: this.#frame.now(),
       loadTemplates: this.#loadTemplates,
       loadSchema: async () => {
-        if (parseSchemaFormat(field.format, field.schema) === undefined) return undefined;
-        const loaded = await this.#load(field);
-        return loaded.failure ? loaded.local : loaded.encoder;
+        if (field.format !== '' && parseSchemaFormat(field.format, field.schema) === undefined)
+          return undefined;
+        return getEncoder(await this.#load(field));
       },
     });
     this.#frame.post({ type: 'valueCompletions', id, suggestions });
@@ -139,8 +119,8 @@ export class DraftSchemas {
       return await this.recheck();
     }
     const loaded = await this.#load(field);
-    const encoder = loaded.failure ? loaded.local : loaded.encoder;
-    if (action === 'register' && loaded.failure?.toRegister)
+    const encoder = getEncoder(loaded);
+    if (action === 'register' && loaded?.failure?.toRegister)
       await this.#deps.register(loaded.failure.toRegister);
     if (action === 'register' || encoder === undefined) return await this.recheck();
     if (action === 'open') return await this.#deps.open(encoder);
@@ -155,28 +135,41 @@ export class DraftSchemas {
    * Loads the field's encoder. If the field's format uses no schema, loads the topic's schema instead, so
    * that the form can suggest it.
    */
-  #load({ topic, side, format, schema }: SchemaField): Promise<LoadedEncoder> {
-    const requested = parseSchemaFormat(format, schema) ?? topicSchemaRequest;
+  async #load(field: SchemaField): Promise<LoadedEncoder | undefined> {
+    const { topic, side, format, schema } = field;
+    const requested = parseSchemaFormat(format, schema);
+    if (requested === undefined) {
+      const chosen = await this.#choose(field);
+      if (chosen?.conflict !== undefined)
+        return { failure: { cause: 'schema', message: chosen.conflict.text } };
+      return chosen?.schema && { encoder: acceptUnquotedKey(chosen.schema, side) };
+    }
     const request = { ...requested, topic, side };
     const registry = this.#frame.connection?.registry;
-    return this.#encoderCache.get([request, registry?.url], this.#frame.now(), () =>
+    return await this.#encoderCache.get([request, registry?.url], this.#frame.now(), () =>
       this.#deps.load(request, registry),
     );
+  }
+
+  async #choose({ topic, side }: SchemaField): Promise<PayloadEncoder | undefined> {
+    const { service, registry } = this.#frame.connection ?? {};
+    const cacheKey = [topic, service?.profile.id, registry?.url];
+    const open = () => this.#deps.openTopic({ service, registry, topic });
+    return await (await this.#topicCache.get(cacheKey, this.#frame.now(), open)).choose(side);
   }
 
   async #validate(field: SchemaField): Promise<SchemaStatus> {
     const { text } = field;
     const loaded = await this.#load(field);
-    const { failure } = loaded;
-    const encoder = loaded.failure ? loaded.local : loaded.encoder;
+    const failure = loaded?.failure;
+    const encoder = getEncoder(loaded);
     const functions = encoder && text !== null && isTemplate(text) ? await this.#loadTemplates() : undefined;
     const encoded =
       encoder && text !== null ? tryEncoding(text, encoder, this.#frame.now(), functions) : undefined;
     // The form already shows that no cluster is running.
     const isAlreadyShown = failure?.cause === 'noRegistry' && this.#frame.connection === undefined;
-    const blocksText = (await this.#findHiddenSchema(field)) !== undefined;
     return {
-      ...(blocksText && { blocksText }),
+      ...(field.format === '' && describeChoice(await this.#choose(field))),
       resolved: encoder === undefined ? null : this.#describeSchema(encoder, failure === undefined),
       failure:
         failure === undefined || isAlreadyShown
@@ -202,4 +195,22 @@ export class DraftSchemas {
       detail: [name ?? formatNameByKind[kind], ...(isUsable ? [idLabel] : [])].join(' · '),
     };
   }
+}
+
+function getEncoder(loaded: LoadedEncoder | undefined): TopicEncoder | undefined {
+  return loaded?.failure ? loaded.local : loaded?.encoder;
+}
+
+/** The form offers a remedy as a button. It has none for the other options. */
+function describeChoice(chosen: PayloadEncoder | undefined): Pick<SchemaStatus, 'topicFormat' | 'conflict'> {
+  if (chosen === undefined) return {};
+  const { format, conflict } = chosen;
+  if (conflict !== undefined) {
+    const hasRemedy = (...options: readonly OptionName[]): boolean =>
+      conflict.remedies.some(({ option }) => options.includes(option));
+    const offersText = hasRemedy('key-format', 'value-format');
+    return { conflict: { offersText, offersSchema: hasRemedy('key-schema', 'value-schema') } };
+  }
+  if (format.name === 'schema') return { topicFormat: formatNameByKind[format.kind] };
+  return { topicFormat: format.name === 'string' ? `string(${format.encoding})` : format.name };
 }

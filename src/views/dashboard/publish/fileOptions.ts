@@ -110,6 +110,7 @@ export function appendFileRemedies(
     'value-message': undefined,
     'header-format': undefined,
     'schema-registry': undefined,
+    register: undefined,
     'no-schema-id': undefined,
     'map-schema-ids': toRow(l10n.t('Schema IDs'), () => describeMapping(true, l10n)),
     'no-map-schema-ids': toRow(l10n.t('Schema IDs'), () => describeMapping(false, l10n)),

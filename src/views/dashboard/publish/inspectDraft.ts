@@ -1,6 +1,6 @@
 /** Inspects the topic and the key of the Publish form before anything is sent. */
 import type { ClusterInfo } from '../../../client/model.ts';
-import { type PartitionerName, partitionForKey } from '../../../client/produce/send/partitioner.ts';
+import { type KeyRouting, routeKey } from '../../../client/produce/send/partitioner.ts';
 import { isTemplate, literalKey } from '../../../formats/kafkaFile/producerText.ts';
 import type { DraftInfo, TopicNameProblem } from '../dashboardProtocol.ts';
 
@@ -25,7 +25,7 @@ export interface DraftInfoInput {
   readonly rules: TopicNameRules;
   /** The defaults for a topic that is created from the form. */
   readonly defaults: TopicDefaults;
-  readonly partitioner?: PartitionerName | undefined;
+  readonly routing?: KeyRouting | undefined;
 }
 
 export function inspectDraft(input: DraftInfoInput): DraftInfo {
@@ -43,7 +43,7 @@ export function inspectDraft(input: DraftInfoInput): DraftInfo {
     exists: topic !== undefined,
     partitions,
     replicas: topic?.partitions[0]?.replicas.length ?? newTopic.replicas,
-    keyPartition: bytes === undefined ? onlyPartition : partitionForKey(bytes, partitions, input.partitioner),
+    keyPartition: bytes === undefined ? onlyPartition : routeKey(bytes, partitions, input.routing),
     keyVaries: isTemplate(key) && onlyPartition === null,
     nameProblem: name === '' ? null : rules.check(name, existing),
     creationError:

@@ -23,7 +23,13 @@ import { type FileApproval, fromStoredOptions, listRisks, toStoredOptions } from
 import { appendFileRemedies, editFileOptions, pickEncoding, toOptionNames } from './fileOptions.ts';
 import { createEncoderContext } from './publishScope.ts';
 import { sendFile } from './sendFile.ts';
-import { ensurePeriod, getUnencodedLabel, loadFileEncoders, noEncoders } from './topicEncoding.ts';
+import {
+  createStatedLoader,
+  ensurePeriod,
+  getUnencodedLabel,
+  loadFileEncoders,
+  noEncoders,
+} from './topicEncoding.ts';
 
 export interface FileDialogTarget extends FileTarget, Pick<DashboardProject, 'findPayloads'> {
   /** Opens a file at a zero-based line. Only an editor can. */
@@ -94,6 +100,7 @@ async function previewAndPublish(
     topic,
     registry: target.registry,
     mapsSchemaIds: encoders !== noEncoders && mapsSchemaIds,
+    loadStated: createStatedLoader(target, encoders),
   };
   const reading = { fileName: file.name, format, overrides, encoders, schemaTarget, findRowTypes, l10n };
   const content = new MessageFile(file, { ...reading, encoding });
@@ -124,7 +131,7 @@ async function confirmAndSend(
 ): Promise<FileChoice | undefined> {
   const { host, topic } = target;
   const { l10n } = host;
-  const input = { ...settings, name, keepsPartition: settings.options.partition !== undefined };
+  const input = { keepsPartition: settings.options.partition !== undefined, ...settings, name };
   let summary = await checkFile(target, { ...input, source: () => file.readStart() });
   if (summary === undefined) return undefined;
   if (summary.messageCount === 0) {
@@ -186,6 +193,7 @@ async function changeSettings(
 ): Promise<FileSettings | undefined> {
   const { options, limits } = settings;
   if (choice === 'unencoded') return { ...settings, encoders: noEncoders };
+  if (choice === 'keepAfterError') return { ...settings, keepsPartition: true };
   if (choice === 'currentTime') return { ...settings, options: { ...options, usesCurrentTime: true } };
   if (choice !== 'options') return undefined;
   const edited = await editFileOptions({ host, options, format, partitionCount: limits.partitionCount });
@@ -204,9 +212,12 @@ async function showLineError(
     text += ` ${l10n.t('To use another format or a key separator, select Options.')}`;
   const canOpen = openLine !== undefined && path !== undefined;
   const actions = canOpen ? [open, options] : [options];
-  if (error instanceof EncodingError) actions.push(unencoded);
+  const keep = l10n.t('Publish, Keep Partitions');
+  if (error instanceof EncodingError && error.code !== 'schemaRule') actions.push(unencoded);
+  if (error.code === 'unknownPartition') actions.push(keep);
   const choice = await host.notify('error', text, ...actions);
   if (canOpen && choice === open) await openLine(path, error.line - 1);
   if (choice === options) return 'options';
+  if (choice === keep) return 'keepAfterError';
   return choice === unencoded ? 'unencoded' : undefined;
 }

@@ -77,8 +77,10 @@ export interface SchemaStatus {
   /** For example, format `avro`, label `orders-value, version 3`, and detail `shop.Order · ID 7`. */
   readonly resolved: { readonly format: string; readonly label: string; readonly detail: string } | null;
   readonly failure: { readonly message: string; readonly canRegister: boolean } | null;
-  /** True if `failure` prevents publishing text, until the user selects a format. */
-  readonly blocksText?: boolean;
+  /** The format that a field without one gets from its topic. Undefined if it is sent as typed. */
+  readonly topicFormat?: string;
+  /** Set if `failure` prevents publishing until the user selects a format. */
+  readonly conflict?: { readonly offersText: boolean; readonly offersSchema: boolean };
   readonly problems: readonly SchemaProblem[];
   /** The encoded size. null if the text was not validated or does not match the schema. */
   readonly bytes: number | null;

@@ -23,12 +23,12 @@ import { readPastedDraft } from './readPastedDraft.ts';
 
 interface PreparedSend extends PlannedDraft {
   readonly id: string;
-  /**
-   * The connection that was selected when the user clicked Publish. The send never goes to another cluster.
-   */
+  /** The connection that was selected at the click on Publish. The send never goes to another cluster. */
   readonly connection: SessionConnection;
   readonly settings: SendSettings;
   readonly limits: Promise<TopicLimits | undefined>;
+  /** The warnings about the choice of the schemas. */
+  readonly warnings?: readonly string[];
 }
 
 export class PublishSession implements ViewSession {
@@ -252,17 +252,14 @@ export class PublishSession implements ViewSession {
    * they load.
    */
   async #withSchemas(prepared: PreparedSend): Promise<PreparedSend | undefined> {
-    const { id, draft, plan, connection } = prepared;
-    const usesSchema = plan.keyFormat.name === 'schema' || plan.valueFormat.name === 'schema';
-    if (!usesSchema && connection.registry === undefined) return prepared;
+    const { id, plan, connection } = prepared;
     const controller = new AbortController();
     this.#abortControllers.set(id, controller);
     controller.signal.addEventListener('abort', () => this.#postProblems(id, []));
-    const loading = this.#schemas.loadForSend(draft, plan, connection.registry);
+    const loading = this.#schemas.loadForSend(plan, connection);
     const loaded = await loading.finally(() => this.#abortControllers.delete(id));
     if (controller.signal.aborted) return undefined;
-    if (usesSchema || 'failure' in loaded) void this.#schemas.recheck();
-    if ('plan' in loaded) return { ...prepared, plan: loaded.plan };
+    if ('plan' in loaded) return { ...prepared, ...loaded };
     const message = this.#deps.formSchemas.l10n.t('No message was published. {0}', loaded.failure.message);
     this.#postProblems(id, [{ field: null, message }]);
     return undefined;
@@ -278,7 +275,7 @@ export class PublishSession implements ViewSession {
     request: SendRequest,
     isRepeat = false,
   ): Promise<PublishOutcome | undefined> {
-    const { id, connection, draft } = prepared;
+    const { id, connection, draft, warnings = [] } = prepared;
     const topic = this.#frame.cluster?.topics.find(({ name }) => name === draft.topic);
     if (topic === undefined || !this.#isCurrent(prepared)) return undefined;
     const controller = new AbortController();
@@ -286,7 +283,7 @@ export class PublishSession implements ViewSession {
     const outcome = await publish(connection.service, {
       ...prepared,
       l10n: this.#deps.formSchemas.l10n,
-      warnings: this.#advisor.findWarnings(prepared).map(({ message }) => message),
+      warnings: [...warnings, ...this.#advisor.findWarnings(prepared).map(({ message }) => message)],
       adjust: this.#advisor.ids.createAdjuster(prepared, request, isRepeat),
       partitions: topic.partitions.length,
       signal: controller.signal,

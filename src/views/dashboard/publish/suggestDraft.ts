@@ -7,9 +7,11 @@
 import { basename } from 'node:path';
 import type { Localizer } from '../../../base/localizer.ts';
 import { shortenNames } from '../../../base/shortenNames.ts';
+import type { PayloadEncoder } from '../../../client/produce/encoding/payloadEncoders.ts';
 import type { TopicEncoder } from '../../../client/schemas/encoder.ts';
 import { emptyText } from '../../../formats/kafkaFile/producerText.ts';
 import { schemaExampleText } from '../../../formats/kafkaFile/schemaExample.ts';
+import { writeSchemaFormat } from '../../../formats/kafkaFile/schemaFormat.ts';
 import type { ShapeText } from '../../../formats/messages/shape/compareShape.ts';
 import type {
   CodeLocation,
@@ -26,8 +28,8 @@ import type { RecordSide } from '../../../formats/schema/wire.ts';
 import type { DraftSuggestion } from './publishProtocol.ts';
 import type { Draft } from './publishRequests.ts';
 
-/** The encoders of the topic's default schemas. */
-type TopicEncoders = { readonly [side in RecordSide]: TopicEncoder | undefined };
+/** The results of `TopicEncoders.choose`. */
+type ChosenEncoders = { readonly [side in RecordSide]: PayloadEncoder | undefined };
 
 export interface SourcedSuggestion extends Omit<DraftSuggestion, 'canOpen'> {
   /** The source that the label opens. */
@@ -76,7 +78,7 @@ export function suggestFromSaved(
 /** The result has the IDs of the recent message. `DraftIds` replaces them. */
 export function suggestFromMessages(
   shape: TopicShape,
-  encoders: TopicEncoders,
+  encoders: ChosenEncoders,
   l10n: Localizer,
 ): SourcedSuggestion {
   const { sampleSize, keyField } = shape;
@@ -86,9 +88,11 @@ export function suggestFromMessages(
     example[side].length > maxTextLengths[side] ? '' : example[side];
   // The latest version is not pinned, so that the form uses a new version as soon as it is registered.
   const getSchema = (side: RecordSide): string | undefined => {
-    const latest = encoders[side]?.registered;
+    const { format, schema: { registered } = {} } = encoders[side] ?? {};
     const schema = example[`${side}Schema`];
-    return latest !== undefined && schema === `${latest.subject} ${latest.version}` ? undefined : schema;
+    if (format?.name !== 'schema' || schema !== `${registered?.subject} ${registered?.version}`)
+      return schema;
+    return writeSchemaFormat(format).schema || undefined;
   };
   return {
     source:
@@ -112,7 +116,7 @@ export function suggestFromMessages(
 
 /** The label names the source of the value. The notes name the sources of the other fields. */
 export function suggestWithoutMessages(
-  encoders: TopicEncoders,
+  encoders: ChosenEncoders,
   sample: PayloadSample,
   serializers: ConfiguredSerializers | undefined,
   l10n: Localizer,
@@ -120,12 +124,13 @@ export function suggestWithoutMessages(
   const { fields, usesSerializers } = combineSources(encoders, sample, serializers);
   const { label, source } = sample;
   const notes: string[] = [];
-  if (encoders.key) notes.push(l10n.t('The key is an example of {0}.', describeSchemaSource(encoders.key)));
+  const [key, value] = [encoders.key?.schema, encoders.value?.schema];
+  if (key) notes.push(l10n.t('The key is an example of {0}.', describeSchemaSource(key)));
   if (serializers && usesSerializers)
     notes.push(l10n.t('Formats and headers are from {0}.', serializers.file));
-  if (encoders.value !== undefined) {
-    const name = describeSchemaSource(encoders.value);
-    return { source: l10n.t('Suggested from {0}', name), origin: { schema: encoders.value }, notes, fields };
+  if (value !== undefined) {
+    const name = describeSchemaSource(value);
+    return { source: l10n.t('Suggested from {0}', name), origin: { schema: value }, notes, fields };
   }
   return {
     source: l10n.t(label.template, ...label.values),
@@ -137,21 +142,23 @@ export function suggestWithoutMessages(
 
 /** For each side, a schema overrides the type in the code, which overrides the serializer. */
 export function combineSources(
-  encoders: TopicEncoders,
+  encoders: ChosenEncoders,
   sample: PayloadSample,
   serializers: ConfiguredSerializers | undefined,
 ): { readonly fields: PayloadSample['fields']; readonly usesSerializers: boolean } {
   let { fields } = sample;
   let usesSerializers = false;
   for (const side of ['key', 'value'] as const) {
-    const encoder = encoders[side];
+    const { schema: encoder, format: chosen } = encoders[side] ?? {};
     const hasSchemaFile = side === 'value' && fields.valueFormat !== '';
     const format = hasSchemaFile ? '' : (serializers?.[`${side}Format`] ?? '');
     const isDeclared = side === 'key' ? fields.key !== '' : sample.source !== undefined;
     const needsSchema = Object.values<string>(formatNameByKind).includes(format);
-    if (encoder !== undefined) {
+    if (encoder !== undefined && chosen?.name === 'schema') {
+      const stated = writeSchemaFormat(chosen);
       const text = schemaExampleText(encoder, side, true);
-      fields = { ...fields, [side]: text, [`${side}Format`]: formatNameByKind[encoder.kind] };
+      fields = { ...fields, [side]: text, [`${side}Format`]: stated.format };
+      if (stated.schema !== '') fields = { ...fields, [`${side}Schema`]: stated.schema };
     } else if (format !== '' && format !== 'string' && (needsSchema || !isDeclared)) {
       // Most formats cannot encode the `{}` that represents an unknown value.
       fields = { ...fields, [side]: isDeclared ? fields[side] : '', [`${side}Format`]: format };
@@ -159,8 +166,9 @@ export function combineSources(
     }
   }
   // A schema's deserializer does not read the type header, and a known type has already decided on it.
-  const hasType = encoders.value !== undefined || (sample.source ?? sample.schemaFile) !== undefined;
-  const declared = fields.headers.filter(({ key }) => key !== typeIdHeader || encoders.value === undefined);
+  const hasSchema = encoders.value?.schema !== undefined;
+  const hasType = hasSchema || (sample.source ?? sample.schemaFile) !== undefined;
+  const declared = fields.headers.filter(({ key }) => key !== typeIdHeader || !hasSchema);
   const configured = (serializers?.headers ?? []).filter(
     ({ key }) => !(key === typeIdHeader && hasType) && !declared.some((header) => header.key === key),
   );

@@ -1,6 +1,9 @@
 /** Encodes the messages of a file or a selection with the topic's schemas or formats. */
+
 import { basename } from 'node:path';
 import type { Localizer } from '../../../base/localizer.ts';
+import type { SchemaTarget } from '../../../client/produce/encoding/exportedSchemas.ts';
+import { loadStatedEncoder } from '../../../client/produce/encoding/loadStatedEncoder.ts';
 import type { PayloadEncoder, PayloadEncoders } from '../../../client/produce/encoding/payloadEncoders.ts';
 import { planPublishing } from '../../../client/produce/planPublishing.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
@@ -9,11 +12,22 @@ import { createEncoderContext } from './publishScope.ts';
 
 export const noEncoders: PayloadEncoders = new Map();
 
-/** The warnings of the plan are omitted, because the preview names the encoders. */
 export async function loadFileEncoders(target: FileTarget): Promise<PayloadEncoders> {
-  const { service, topic, registry } = target;
+  const { host, service, topic, registry } = target;
   const context = await createEncoderContext(target, registry);
-  return (await planPublishing({ ...context, service, topic, onWarning: () => {} }, {})).encoders;
+  const onWarning = (text: string): void => void host.notify('warning', text);
+  return (await planPublishing({ ...context, service, topic, onWarning }, {})).encoders;
+}
+
+export function createStatedLoader(
+  target: FileTarget,
+  encoders: PayloadEncoders,
+): SchemaTarget['loadStated'] {
+  if (encoders === noEncoders) return undefined;
+  return async (stated) => {
+    const context = await createEncoderContext(target, target.registry);
+    return await loadStatedEncoder(stated, encoders.get(stated.side), { ...context, topic: target.topic });
+  };
 }
 
 /** Shows an encoding error. Returns true if the user selects to publish the text unchanged. */
@@ -29,7 +43,7 @@ export function getUnencodedLabel(l10n: Localizer): string {
 
 /** Returns one sentence for each encoder. */
 export function describeEncoders(encoders: PayloadEncoders, l10n: Localizer): readonly string[] {
-  const usable = [...encoders].filter(([, { problem }]) => problem === undefined);
+  const usable = [...encoders].filter(([, { conflict }]) => conflict === undefined);
   return usable.map(([side, encoder]) =>
     side === 'key'
       ? l10n.t('Keys are encoded with {0}.', getEncoderName(encoder, l10n))

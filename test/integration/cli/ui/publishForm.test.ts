@@ -58,10 +58,12 @@ describe('the Publish form', () => {
       type: 'checkSchema',
       field: { side: 'value', topic: 'typed', format: '', schema: '', text: null },
     });
-    assert.equal(last('schemaStatus')?.status.blocksText, true);
+    assert.equal(last('schemaStatus')?.status.conflict?.offersText, true);
     assert.equal(await publish('typed', ''), 1);
     assert.match(last('draftProblems')?.problems[0]?.message ?? '', /^No message was published.*HTTP 503/);
     assert.equal(await publish('typed', 'string'), 2);
-    assert.equal(await publish('plain', ''), 1);
+    assert.equal(await publish('plain', ''), 0);
+    assert.equal(await publish('plain', 'string'), 1);
+    assert.equal(await publish('plain', ''), 2);
   });
 });

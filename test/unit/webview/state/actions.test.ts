@@ -708,6 +708,25 @@ describe('dashboard actions', () => {
       assert.equal(draft.value.value, 'typed');
     });
 
+    it('keeps a deletion and its partition while the user visits another topic', () => {
+      const original = { topic: 'orders', key: '13', keyFormat: '', partition: 2 };
+      page.receive({ type: 'draft', draft: { ...initialDraft, topic: 'orders', key: '13', original } });
+      for (const key of ['13', '14']) {
+        suggest('14');
+        publishing.changeDraft({ tombstone: true });
+        publishing.changeTopic(topicName);
+        suggest('2', '', topicName);
+        assert.deepEqual([draft.value.tombstone, draft.value.original], [false, undefined]);
+        publishing.changeTopic('orders');
+        suggest('15');
+        assert.deepEqual(
+          [draft.value.key, draft.value.tombstone, draft.value.original],
+          [key, true, original],
+        );
+        acceptSuggestion();
+      }
+    });
+
     it('clears the tombstone option when the user resets the form', () => {
       suggest('14');
       publishing.changeDraft({ key: '13', tombstone: true });

@@ -2,11 +2,13 @@
 import { UsageError } from '../../../../../src/base/errors.ts';
 import { englishLocalizer as l10n } from '../../../../../src/base/localizer.ts';
 import { commandLineOptions } from '../../../../../src/cli/common/commandLineOptions.ts';
-import type { PublishTopic } from '../../../../../src/client/produce/encoding/defaultEncoders.ts';
 import type { PayloadEncoders } from '../../../../../src/client/produce/encoding/payloadEncoders.ts';
 import { OptionError } from '../../../../../src/client/produce/optionError.ts';
-import { type PublishChoices, planPublishing } from '../../../../../src/client/produce/planPublishing.ts';
-import type { KeySampleSource } from '../../../../../src/client/produce/send/detectPartitioner.ts';
+import {
+  type PublishChoices,
+  type PublishTopic,
+  planPublishing,
+} from '../../../../../src/client/produce/planPublishing.ts';
 import type { RegistryService } from '../../../../../src/client/schemas/registryService.ts';
 import { noChoices, readTopicChoices } from '../../../../../src/client/schemas/topicChoices.ts';
 
@@ -49,13 +51,14 @@ export async function createTarget(
     headers: [],
   }));
   const service = {
+    metadata: async () => ({ topics: [] }),
     offsets: async () => [{ partition: 0, low: 0, high: recent.length }],
     listOwnRanges: async () => (isOwn ? [{ partition: 0, start: 0, end: recent.length }] : []),
     async read(_request: unknown, { onRecords }: { onRecords(batch: readonly object[]): void }) {
       onRecords(records);
       return { done: Promise.resolve(), close: async () => {} };
     },
-  } as unknown as KeySampleSource;
+  } as unknown as PublishTopic['service'];
   const choices = root === undefined ? noChoices : await readTopicChoices([root]);
   return { service, topic, registry, choices, folder: root ?? process.cwd(), root, l10n, onWarning };
 }

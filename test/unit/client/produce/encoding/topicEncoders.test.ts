@@ -73,7 +73,7 @@ describe('the default encoders of a topic', () => {
 
   it('fails if the schema cannot be loaded', async () => {
     const version = () => Promise.reject(new RegistryError('rejected', 'No access.'));
-    assert.ok('failure' in (await load('orders', { ...listedRegistry, version })));
-    assert.ok('failure' in (await load('orders', listedRegistry, { subject: 'missing' })));
+    assert.ok('conflict' in (await load('orders', { ...listedRegistry, version })));
+    assert.ok('conflict' in (await load('orders', listedRegistry, { subject: 'missing' })));
   });
 });

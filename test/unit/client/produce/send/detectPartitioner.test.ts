@@ -22,6 +22,7 @@ function place(name: PartitionerName, keyCount: number, partitionCount = 6) {
 function createService(done: Promise<void>) {
   return {
     offsets: async () => [{ partition: 0, low: 0, high: 30 }],
+    metadata: async () => ({ topics: [] }),
     listOwnRanges: async () => [],
     async read(_request: unknown, { onRecords }: { onRecords(records: readonly object[]): void }) {
       onRecords(place('crc32', 30));
@@ -69,7 +70,7 @@ describe("the detection of a topic's partitioner", () => {
     const events: unknown[] = [];
     for (const partitioner of ['auto', undefined, 'murmur2'] as const) {
       const settings = createSendSettings(service as never, { partitioner }, () => events.push('warning'));
-      events.push(await settings.choosePartitioner?.('users', 6));
+      events.push((await settings.choosePartitioner?.('users', 6))?.partitioner);
     }
     assert.deepEqual(events, ['crc32', 'crc32', 'murmur2']);
   });
@@ -82,12 +83,12 @@ describe("the detection of a topic's partitioner", () => {
 
   it('uses murmur2 for an unreadable topic, and reports that once', async () => {
     const deny = () => Promise.reject(new Error('No permission.'));
-    const service = { offsets: deny, read: deny, listOwnRanges: deny };
+    const service = { offsets: deny, read: deny, listOwnRanges: deny, metadata: deny };
     const warned: unknown[] = [];
     for (const partitioner of [undefined, 'murmur2'] as const) {
-      const settings = createSendSettings(service, { partitioner }, () => warned.push(partitioner));
+      const settings = createSendSettings(service as never, { partitioner }, () => warned.push(partitioner));
       await settings.choosePartitioner?.('users', 6);
-      assert.equal(await settings.choosePartitioner?.('users', 6), 'murmur2');
+      assert.equal((await settings.choosePartitioner?.('users', 6))?.partitioner, 'murmur2');
     }
     assert.deepEqual(warned, [undefined]);
   });
@@ -95,6 +96,6 @@ describe("the detection of a topic's partitioner", () => {
   it('uses murmur2 for an empty topic without a warning', async () => {
     const service = { ...createService(Promise.resolve()), offsets: async () => [] };
     const settings = createSendSettings(service as never, {}, assert.fail);
-    assert.equal(await settings.choosePartitioner?.('users', 6), 'murmur2');
+    assert.equal((await settings.choosePartitioner?.('users', 6))?.partitioner, 'murmur2');
   });
 });

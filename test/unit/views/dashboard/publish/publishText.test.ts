@@ -31,6 +31,7 @@ class OpenFile {
     const service = withStubs({
       profile: { id: this.clusterId, name: 'local' },
       metadata: async () => ({ topics: [{ name: topic, partitions: [0] }] }),
+      offsets: async () => [{ partition: 0, low: 0, high: 0 }],
       admin: { describeTopicConfigs: () => Promise.reject(new Error('Access denied.')) },
       async produce(records: readonly RecordToSend[]) {
         sent.push(...records);

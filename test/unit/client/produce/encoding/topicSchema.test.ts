@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { EncodingError, encodeTexts } from '../../../../../src/client/produce/encoding/payloadEncoders.ts';
-import type { PublishChoices } from '../../../../../src/client/produce/planPublishing.ts';
+import { type PublishChoices, planPublishing } from '../../../../../src/client/produce/planPublishing.ts';
 import { RegistryError, type RegistryService } from '../../../../../src/client/schemas/registryService.ts';
 import { useTemporaryProjects } from '../../../services/project/compose/temporaryProject.ts';
 import { listedRegistry, orderSchema } from '../../schemas/listedRegistry.ts';
 import { readInput } from '../input/readInput.ts';
-import { planEncoders, type TopicState } from './planTopic.ts';
+import { createTarget, planEncoders, type TopicState } from './planTopic.ts';
 
 const line = '{"id":1}';
 const plain = Buffer.from(line).toString('hex');
@@ -85,17 +85,17 @@ describe('the schema of new JSON', () => {
     const recent = fromHex(plain, plain, plain, plain, plain);
     assert.equal(await publish('orders', listedRegistry, { recent }), plain);
     assert.equal(await publish('orders', listedRegistry, { recent, isOwn: true }), order);
-    assert.equal(await publish('orders', listedRegistry, { recent: recent.slice(1) }), order);
+    assert.match(await publish('orders', listedRegistry, { recent: recent.slice(1) }), /have no schema/);
     assert.equal(await publish('orders', listedRegistry, { recent: [...recent, ...fromHex(order)] }), order);
   });
 
-  it('needs a working registry only if the entry or a recent message shows a schema', async () => {
+  it('needs a working registry unless the recent messages are plain', async () => {
     const warnings: string[] = [];
     const onWarning = (text: string) => warnings.push(text);
     assert.equal(await publish('orders', failingRegistry, { recent: fromHex(plain), onWarning }), plain);
     assert.equal(warnings.length, 0);
-    assert.equal(await publish('orders', failingRegistry, { onWarning }), plain);
-    assert.match(warnings.join(), /could not check .* Denied/);
+    assert.equal(await publish('orders', failingRegistry, { recent: fromHex(plain), isOwn: true }), plain);
+    assert.match(await publish('orders', failingRegistry), /is unknown\. Denied/);
     assert.match(await publish('orders', failingRegistry, { recent: fromHex(order) }), /Denied/);
     assert.match(await publish('orders', failingRegistry, { root: withEntry('order.avsc') }), /Denied/);
   });
@@ -124,6 +124,38 @@ describe('the schema of new JSON', () => {
     const binary = Buffer.from(order, 'hex');
     assert.deepEqual((await readInput(binary, { encoders })).messages[0]?.value, binary);
     assert.equal(String((await readInput(xml, { encoders, format: 'whole' })).messages[0]?.value), xml);
+  });
+
+  it('names a subject that the registry has found in another context', async () => {
+    const registry: RegistryService = {
+      ...listedRegistry,
+      async version(subject, version) {
+        const found = await listedRegistry.version(subject, version);
+        return found && { ...found, subject: `:.eu:${subject}` };
+      },
+    };
+    const warnings: string[] = [];
+    assert.equal(await publish('orders', registry, { onWarning: (text) => warnings.push(text) }), order);
+    assert.match(warnings.join(), /:\.eu:orders-value is from another context/);
+  });
+
+  it('is the one that a line states, unless an option selects another', async () => {
+    const root = createProject({
+      'order.avsc': orderSchema,
+      'changed.avsc': orderSchema.replace('"id"', '"id","doc":"x","default":0'),
+    });
+    const send = async (topic: string, registry: RegistryService | undefined, file: string, options = {}) => {
+      const plan = await planPublishing(await createTarget(topic, registry, { root }), options);
+      const input = `{"value":${line},"value-format":"avro","value-schema":"${file}"}`;
+      const { messages, error } = await readInput(input, plan);
+      return error || Buffer.from(messages[0]?.value ?? []).toString('hex');
+    };
+    assert.equal(await send('orders', listedRegistry, 'order.avsc'), order);
+    assert.equal(await send('orders', listedRegistry, 'changed.avsc'), order);
+    assert.match(await send('other', listedRegistry, 'order.avsc'), /eddy schema register other-value order/);
+    assert.match(await send('other', undefined, 'order.avsc'), /Add --schema-registry URL/);
+    assert.equal(await send('other', undefined, 'order.avsc', { 'no-schema-id': true }), '02');
+    assert.equal(await send('other', undefined, 'order.avsc', { 'value-format': 'string' }), plain);
   });
 
   it('names the option that sends text if the registry fails', async () => {

@@ -1,0 +1,50 @@
+/** Loads the schema that a line states in its fields, such as `value-schema` in the output of `sample`. */
+
+import { quoteArgument } from '../../../base/quoteArgument.ts';
+import { parseSchemaFormat } from '../../../formats/kafkaFile/schemaUses.ts';
+import type { Remedy } from '../../../formats/messages/remedy.ts';
+import type { RecordSide } from '../../../formats/schema/wire.ts';
+import { loadEncoder } from '../../schemas/encoder.ts';
+import type { PayloadEncoder } from './payloadEncoders.ts';
+import { omitSchemaId } from './selectedEncoder.ts';
+import { type EncodedTopic, toRejectingEncoder } from './topicEncoders.ts';
+
+export interface StatedSchema {
+  readonly side: RecordSide;
+  readonly format: string;
+  readonly schema: string;
+}
+
+/**
+ * The fields mean the same as the lines of a PRODUCER block. If they cannot be used, the result has a
+ * conflict.
+ * @param topicEncoder the encoder that the line would get without its fields
+ */
+export async function loadStatedEncoder(
+  { side, format, schema }: StatedSchema,
+  topicEncoder: PayloadEncoder | undefined,
+  target: EncodedTopic,
+  omitsId = false,
+): Promise<PayloadEncoder> {
+  const { topic, l10n } = target;
+  const requested = parseSchemaFormat(format, schema);
+  if (requested === undefined) {
+    const text = l10n.t('"{0}-format" in a line must be avro, protobuf or json-schema.', side);
+    return toRejectingEncoder({ code: 'unusableSchema', text, remedies: [] });
+  }
+  let { origin } = requested;
+  if (omitsId && origin.type !== 'subject') origin = { type: 'file', path: origin.path };
+  const loaded = await loadEncoder({ ...requested, origin, topic, side }, target);
+  const registered = topicEncoder?.conflict === undefined ? topicEncoder?.schema : undefined;
+  const stated = loaded.failure === undefined ? loaded.encoder : loaded.local;
+  // A generated class registers another text than its file, so the type's name identifies the schema.
+  const isSameType = stated?.name !== undefined && stated.name === registered?.name;
+  if (topicEncoder !== undefined && isSameType && loaded.failure?.toRegister) return topicEncoder;
+  if (loaded.failure === undefined) return { format: requested, schema: loaded.encoder, isExplicit: true };
+  const { cause, message: text, toRegister } = loaded.failure;
+  const remedies: Remedy[] = cause === 'noRegistry' ? [{ option: 'schema-registry' }] : [];
+  if (toRegister?.file !== undefined)
+    remedies.push({ option: 'register', value: [toRegister.subject, schema].map(quoteArgument).join(' ') });
+  if (origin.type === 'registeredFile' && (cause === 'noRegistry' || toRegister)) remedies.push(omitSchemaId);
+  return toRejectingEncoder({ code: cause === 'rule' ? 'schemaRule' : 'unusableSchema', text, remedies });
+}
