@@ -90,8 +90,8 @@ describe('the sample of a topic', () => {
       'shop/bills.kafka':
         'PRODUCER bill\ntopic: bills\nvalue-format: avro\nvalue-schema: ../invoice.avsc\n{"id":1}',
     });
-    const { stderr } = await eddy(['sample', 'bills', '--type', 'bill', '--workspace', 'shop']);
-    assert.match(stderr, /--value-schema invoice.avsc/);
+    const { stdout } = await eddy(['sample', 'bills', '--type', 'bill', '--workspace', 'shop']);
+    assert.match(stdout, /"value-format":"avro","value-schema":"invoice.avsc"/);
   });
 
   it('has the selected type', async () => {

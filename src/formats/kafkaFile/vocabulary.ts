@@ -135,14 +135,14 @@ export const propertyTerms: readonly LanguageTerm[] = [
     name: 'key-format',
     locations: inBlocks,
     example: 'key-format: long',
-    description: 'How the key is encoded. The default is string.',
+    description: 'How the key is encoded. By default, a producer follows its topic.',
     choices: formatValues,
   },
   {
     name: 'value-format',
     locations: inBlocks,
     example: 'value-format: string(base64)',
-    description: 'How the value is encoded. The default is string.',
+    description: 'How the value is encoded. By default, a producer follows its topic.',
     choices: formatValues,
   },
   {
@@ -243,7 +243,7 @@ export const pragmaTerms: readonly LanguageTerm[] = [
     name: 'allow-mismatch',
     locations: ['producer'],
     example: '-- @allow-mismatch',
-    description: 'Turns off the warning that the message differs from recent messages or declared types.',
+    description: 'Sends a key or value without a format as typed, and turns off the warnings about it.',
   },
   {
     name: 'expect',
