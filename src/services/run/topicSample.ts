@@ -123,6 +123,7 @@ function stateSchema(
   folder: string,
   pathBase: string,
 ): readonly string[] {
+  if (text[`${side}Format`] === 'string') return [`"${side}-format":"string"`];
   const stated = parseSchemaFormat(text[`${side}Format`], text[`${side}Schema`]);
   if (stated === undefined) return [];
   let { origin } = stated;

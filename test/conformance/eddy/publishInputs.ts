@@ -316,6 +316,12 @@ const encodings: readonly PublishInput[] = [
     expected: [{ key: 'a', value: ticket }],
   },
   {
+    title: 'a line that states the format string',
+    subjects: { value: 'Ticket' },
+    ...asLines({ key: 'a', value: { price: 7 }, 'value-format': 'string' }),
+    expected: [{ key: 'a', value: '{"price":7}' }],
+  },
+  {
     title: 'a line that states a missing schema',
     ...asLines({ key: 'a', value: { price: 7 }, 'value-format': 'avro', 'value-schema': 'Bag' }),
     expected: /Bag.+ does not exist/,

@@ -1,6 +1,7 @@
 /** Loads the schema that a line states in its fields, such as `value-schema` in the output of `sample`. */
 
 import { quoteArgument } from '../../../base/quoteArgument.ts';
+import { plainText } from '../../../formats/kafkaFile/formats.ts';
 import { parseSchemaFormat } from '../../../formats/kafkaFile/schemaUses.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
@@ -27,9 +28,10 @@ export async function loadStatedEncoder(
   omitsId = false,
 ): Promise<PayloadEncoder> {
   const { topic, l10n } = target;
+  if (format === 'string') return { format: plainText, isExplicit: true };
   const requested = parseSchemaFormat(format, schema);
   if (requested === undefined) {
-    const text = l10n.t('"{0}-format" in a line must be avro, protobuf or json-schema.', side);
+    const text = l10n.t('"{0}-format" in a line must be string, avro, protobuf or json-schema.', side);
     return toRejectingEncoder({ code: 'unusableSchema', text, remedies: [] });
   }
   let { origin } = requested;
