@@ -44,6 +44,7 @@ import { KnownTopics } from './editor/naming/knownTopics.ts';
 import { registerNaming } from './editor/naming/register.ts';
 import { namingSection } from './editor/naming/settings.ts';
 import { TopicNaming } from './editor/naming/topicNaming.ts';
+import { getFolderEncoding } from './editor/naming/workspaceFiles.ts';
 import { WorkspaceNames } from './editor/naming/workspaceNames.ts';
 import { WorkspacePayloads } from './editor/naming/workspacePayloads.ts';
 import { registerClusterFileDiagnostics } from './editor/project/clusterFileDiagnostics.ts';
@@ -306,5 +307,8 @@ export async function deactivate(): Promise<void> {
 
 function createLintThread(context: vscode.ExtensionContext): LintThread {
   const cacheDirectory = context.storageUri && join(context.storageUri.fsPath, 'lint-cache');
-  return new LintThread(bundlePath(context, 'lintWorker'), { cacheDirectory });
+  return new LintThread(bundlePath(context, 'lintWorker'), {
+    cacheDirectory,
+    getEncoding: getFolderEncoding,
+  });
 }

@@ -12,7 +12,6 @@ import {
   sharedLibraries,
   sharedVscodeImport,
   withoutLatin1Decoder,
-  withoutUnusedEncodings,
 } from './plugins.mjs';
 
 const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
@@ -40,10 +39,8 @@ const node = {
 
 /** These modules take a fifth of the startup time of a cluster, and most clusters never need them. */
 const rareModules = ['node:crypto', 'node:tls', 're2js', 'string-width'];
-/** Only text that is not UTF-8 needs these libraries. */
-const encodingLibraries = ['iconv-lite', 'jschardet'];
 /** Only filter expressions, MessagePack and some text files need these libraries. */
-const formatLibraries = ['@marcbachmann/cel-js', '@msgpack/msgpack', ...encodingLibraries];
+const formatLibraries = ['@marcbachmann/cel-js', '@msgpack/msgpack', 'iconv-lite'];
 const unusedAtActivation = ['node:child_process', 'node:dgram', 'node:dns/promises', 'node:net', 'node:tls'];
 
 /** The esbuild options of each name that `--only` accepts. */
@@ -71,7 +68,7 @@ export const builds = {
     define: { ...node.define, 'process.env.EDDY_VERSION': JSON.stringify(version) },
     plugins: [
       lazyBundles('treeSitter'),
-      lazyModules('@msgpack/msgpack', 'string-width', ...encodingLibraries, 'yaml'),
+      lazyModules('@msgpack/msgpack', 'string-width', 'iconv-lite', 'yaml'),
       sharedLibraries(),
     ],
   },
@@ -79,11 +76,6 @@ export const builds = {
     ...node,
     entryPoints: { encodings: 'node_modules/iconv-lite/dist/lib/index-node.js' },
     charset: 'utf8',
-    plugins: [withoutUnusedEncodings()],
-  },
-  encodingDetector: {
-    ...node,
-    entryPoints: { encodingDetector: 'node_modules/jschardet/build/index.js' },
     plugins: [withoutLatin1Decoder()],
   },
   yaml: { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' } },
@@ -101,12 +93,7 @@ export const builds = {
   project: {
     ...node,
     entryPoints: { project: 'src/services/threads/projectBundle.ts' },
-    plugins: [
-      lazyBundles(),
-      lazyModules(...encodingLibraries),
-      lazyModules('string-width'),
-      sharedLibraries(),
-    ],
+    plugins: [lazyBundles(), lazyModules('iconv-lite', 'string-width'), sharedLibraries()],
   },
   re2: { ...node, entryPoints: { re2: 'node_modules/re2js/build/index.js' } },
   cel: { ...node, entryPoints: { cel: 'node_modules/@marcbachmann/cel-js/lib/index.js' } },
@@ -122,8 +109,8 @@ export const builds = {
     // Include the other shared libraries for the code cache, and for users who copy only these two files.
     plugins: [
       lazyBundles(),
-      lazyModules(...rareModules, ...encodingLibraries),
-      sharedLibraries('encodings', 'encodingDetector'),
+      lazyModules(...rareModules, 'iconv-lite'),
+      sharedLibraries('encodings'),
       asciiOutput(),
     ],
   },
@@ -150,12 +137,7 @@ export const builds = {
       'package/index': 'src/package/startCluster.ts',
       'package/client': 'src/package/clientBundle.ts',
     },
-    plugins: [
-      lazyBundles(),
-      lazyModules(...encodingLibraries),
-      lazyModules('string-width'),
-      sharedLibraries(),
-    ],
+    plugins: [lazyBundles(), lazyModules('iconv-lite', 'string-width'), sharedLibraries()],
   },
   webview: {
     ...common,

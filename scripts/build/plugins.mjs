@@ -40,7 +40,6 @@ export function lazyBundles(...names) {
 
 const sharedChunks = [
   { chunk: 'encodings', filter: /^iconv-lite$/ },
-  { chunk: 'encodingDetector', filter: /^jschardet$/ },
   { chunk: 'yaml', filter: /^yaml$/ },
   { chunk: 're2', filter: /^re2js$/ },
   { chunk: 'cel', filter: /^@marcbachmann\/cel-js$/ },
@@ -70,28 +69,15 @@ function externalBundle(build, name) {
   return { path: `${isNested ? '..' : '.'}/${name}.cjs`, external: true };
 }
 
-/** Removes the tables of encodings that `textEncoding.ts` does not list. */
-export function withoutUnusedEncodings() {
-  return {
-    name: 'without-unused-encodings',
-    setup(build) {
-      const filter = /iconv-lite.dist.encodings.tables.(big5|gb18030)/;
-      build.onLoad({ filter }, () => ({ contents: '[]', loader: 'json' }));
-      // This module creates a Latin-1 `TextDecoder` when it loads, which throws in a Node without full ICU.
-      build.onLoad({ filter: /iconv-lite.dist.encodings.utf7/ }, () => ({ contents: 'export {};' }));
-    },
-  };
-}
-
-/** jschardet searches for ASCII markup with a Latin-1 `TextDecoder`, which a Node without full ICU lacks. */
+/** iconv-lite creates a Latin-1 `TextDecoder` when it loads, which throws in a Node without full ICU. */
 export function withoutLatin1Decoder() {
   return {
     name: 'without-latin1-decoder',
     setup(build) {
-      build.onLoad({ filter: /jschardet.build.pipeline.(magic|markup)\.js$/ }, async ({ path }) => ({
+      build.onLoad({ filter: /iconv-lite.dist.encodings.utf7\.js$/ }, async ({ path }) => ({
         contents: (await readFile(path, 'utf8')).replace(
-          /TextDecoder\('(?:latin1|ascii)'/g,
-          "TextDecoder('utf-8'",
+          'new TextDecoder("latin1")',
+          "{ decode: (bytes) => Buffer.from(bytes).toString('latin1') }",
         ),
       }));
     },

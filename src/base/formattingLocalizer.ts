@@ -5,6 +5,8 @@ import { getLocalZoneName } from './pageTimeZone.ts';
 import { toDateTimeText, toTimeText } from './timeText.ts';
 
 export interface FormattingLocalizer extends Localizer {
+  /** A language tag such as `ko`. */
+  readonly language: string;
   /** Formats a count with digit grouping. Not for offsets, which are identifiers. */
   count(value: number): string;
   /** Formats a time as `14:02:10`, with its date unless it is from today. The dashboard does the same. */
@@ -30,6 +32,7 @@ export function createFormattingLocalizer(
   let format: Intl.NumberFormat | undefined;
   const showsUtc = (): boolean => getTimeZone().timeZone === 'UTC';
   return {
+    language,
     t: (message, ...values) => l10n.t(message, ...values),
     count(value) {
       format ??= new Intl.NumberFormat(language);

@@ -3,12 +3,14 @@
  */
 import { readFileSync, statSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
-import { decodeTextOrEmpty } from './decodeText.ts';
+import { decodeTextOrEmpty, getFallbackEncoding } from './decodeText.ts';
 
 export async function readSmallFile(path: string, maxBytes = 1_000_000): Promise<string> {
   try {
     const stats = await stat(path);
-    return stats.isFile() && stats.size <= maxBytes ? decodeTextOrEmpty(await readFile(path)) : '';
+    return stats.isFile() && stats.size <= maxBytes
+      ? decodeTextOrEmpty(await readFile(path), getFallbackEncoding(path))
+      : '';
   } catch {
     return '';
   }
@@ -17,7 +19,9 @@ export async function readSmallFile(path: string, maxBytes = 1_000_000): Promise
 export function readSmallFileSync(path: string, maxBytes: number): string {
   try {
     const stats = statSync(path, { throwIfNoEntry: false });
-    return stats?.isFile() && stats.size <= maxBytes ? decodeTextOrEmpty(readFileSync(path)) : '';
+    return stats?.isFile() && stats.size <= maxBytes
+      ? decodeTextOrEmpty(readFileSync(path), getFallbackEncoding(path))
+      : '';
   } catch {
     return '';
   }

@@ -21,14 +21,19 @@ describe('the bundles in a Node without full ICU', () => {
     assert.match(runNode('cli.cjs', '--version'), /\d+\.\d+\.\d+/);
   });
 
-  it('detect EUC-KR', () => {
-    const bytes = "Buffer.from('bcadbfef20bacebbea20c1d6b9ae', 'hex')";
-    const script = `require('./encodingDetector.cjs').detect(${bytes}, { detectEncodings: ['CP949', 'GB18030', 'Windows-1252'] }).encoding`;
-    assert.equal(runNode('--print', script).trim(), 'CP949');
-  });
-
   it('decode EUC-KR', () => {
     const script = "require('./encodings.cjs').decode(Buffer.from('c1d6b9ae', 'hex'), 'euckr')";
     assert.equal(runNode('--print', script).trim(), '주문');
+  });
+
+  it('decode the encodings with extra tables, and UTF-7', () => {
+    const cases = JSON.stringify([
+      ['gb18030', '😀'],
+      ['big5hkscs', '嘅'],
+      ['utf7', 'é'.repeat(200)],
+    ]);
+    const script = `const { encode, decode } = require('./encodings.cjs');
+      ${cases}.every(([name, text]) => decode(encode(text, name), name) === text)`;
+    assert.equal(runNode('--print', script).trim(), 'true');
   });
 });

@@ -51,6 +51,7 @@ export type LintRequest =
       readonly folder: string;
       readonly paths: readonly string[] | undefined;
       readonly excluded: readonly string[];
+      readonly encoding: string | undefined;
     }
   /** Reads the message types at the uses of a topic. See `FolderScan.findTopicPayloads`. */
   | {
@@ -60,6 +61,7 @@ export type LintRequest =
       readonly topic: string;
       readonly preferred: CodeLocation | undefined;
       readonly excluded: readonly string[];
+      readonly encoding: string | undefined;
     }
   | {
       readonly kind: 'typeId';
@@ -67,6 +69,7 @@ export type LintRequest =
       readonly folder: string;
       readonly query: TypeIdQuery;
       readonly excluded: readonly string[];
+      readonly encoding: string | undefined;
     }
   | { readonly kind: 'cancel'; readonly id: number };
 

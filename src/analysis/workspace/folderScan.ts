@@ -91,6 +91,8 @@ export interface ScanOptions {
   readonly paths?: readonly string[] | undefined;
   /** Files that are reported as incomplete without being read. */
   readonly excluded?: readonly string[];
+  /** The user's encoding for the files that are not valid UTF-8. */
+  readonly encoding?: string | undefined;
   readonly signal?: AbortSignal;
   readonly progress?: (progress: ScanProgress) => void;
 }

@@ -1,6 +1,7 @@
 /** Lists and opens the files of a scan. */
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { getFallbackEncoding } from '../../base/decodeText.ts';
 import { readSmallFileSync } from '../../base/readSmallFile.ts';
 import type { LanguageFamily } from '../scan/code/resolve/outline.ts';
 import { findRecogniser } from '../scan/recognisers.ts';
@@ -30,7 +31,7 @@ const filesPerYield = 64;
 export async function listScannedFiles(
   folder: string,
   records: Map<string, FileRecord>,
-  { paths: selectedPaths, excluded = [], signal, progress }: ScanOptions,
+  { paths: selectedPaths, excluded = [], encoding, signal, progress }: ScanOptions,
 ): Promise<FileListing> {
   const listing = {
     files: [] as SourceFile[],
@@ -62,7 +63,14 @@ export async function listScannedFiles(
     const previous = records.get(path);
     const file: SourceFile | SkippedFile = excluded.includes(path)
       ? { path, reason: 'incomplete' }
-      : SourceFile.open(join(folder, path), path, recogniser, previous, indexedFamilies);
+      : SourceFile.open(
+          join(folder, path),
+          path,
+          recogniser,
+          previous,
+          getFallbackEncoding(path, encoding),
+          indexedFamilies,
+        );
     if (!(file instanceof SourceFile)) {
       listing.skipped.push(file);
       continue;

@@ -44,7 +44,8 @@ async function handleRequest(request: Exclude<LintRequest, { kind: 'cancel' }>):
   }
   const controller = new AbortController();
   abortControllers.set(id, controller);
-  const options = { excluded: request.excluded, signal: controller.signal, progress: reportProgress };
+  const { excluded, encoding } = request;
+  const options = { excluded, encoding, signal: controller.signal, progress: reportProgress };
   try {
     if (request.kind === 'payloads') {
       const result = await getFolderScan(folder).findTopicPayloads(request.topic, request.preferred, options);

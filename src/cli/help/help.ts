@@ -183,7 +183,8 @@ is a value, unless the input is formatted JSON, XML, binary data, or messages in
                             input format; text sends each line unchanged as a value, values sends each
                             object or row as a value, whole sends all bytes as one value, and csv-messages
                             drops the columns that a message does not have; default: detected
-  --encoding NAME           convert the input from this encoding, such as CP949 or GBK; default: detected
+  --encoding NAME           convert the input from this encoding, such as CP949 or GB18030; default: UTF-8
+  --separator CHARACTER     the separator between the cells of a table; '\\t' is a tab; default: detected
   --key TEXT                use this key for each message
   --key-field PATH          take the key from this JSON field or CSV column, such as customer.id
   --key-separator TEXT      split each line into key and value, as Kafka's console tools do; '\\t' is a tab

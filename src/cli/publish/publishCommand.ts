@@ -7,16 +7,16 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
+import { isKnownEncoding } from '../../base/decodeText.ts';
 import { UsageError } from '../../base/errors.ts';
 import { findSimilarName } from '../../base/findSimilarName.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { encodingNames, findEncoding, type TextEncoding } from '../../base/textEncoding.ts';
+import { getEncodingName, normalizeEncoding, type TextEncoding } from '../../base/textEncoding.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { describeOutcomeLines, describeOutcomes } from '../../client/produce/describeOutcomes.ts';
 import type { EncoderOptions } from '../../client/produce/encoding/selectedEncoder.ts';
 import { TextEncodingError } from '../../client/produce/input/inputEncoding.ts';
-import { notTextError } from '../../client/produce/input/inputText.ts';
 import {
   type LineMessage,
   type MessageReaderOptions,
@@ -37,7 +37,7 @@ import {
   isToolFormat,
   toolNames,
 } from '../../formats/messages/input/inputFormat.ts';
-import { FileSyntaxError, LineError } from '../../formats/messages/lineError.ts';
+import { LineError } from '../../formats/messages/lineError.ts';
 import { describeKafkaError } from '../../services/savedClusters/failure.ts';
 import { isUnreachable, parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
 import { appendFlags, commandLineOptions } from '../common/commandLineOptions.ts';
@@ -50,8 +50,9 @@ import { schemaOptions } from '../common/schemaOptions.ts';
 import { parseSendChoices, printSendWarning, sendOptions } from '../common/sendOptions.ts';
 import { clearProgress, formatMessageCount, showProgress } from '../common/terminalProgress.ts';
 import type { OutcomeReporter } from './outcomeReporter.ts';
-import { overrideOptions, parseOverrides } from './publishOverrides.ts';
+import { overrideOptions, parseOverrides, parseSeparatorOption } from './publishOverrides.ts';
 import { readTerminal } from './terminalInput.ts';
+import { WaitingNotice } from './waitingNotice.ts';
 import { createWorkspaceRowTypeFinder } from './workspaceRowTypes.ts';
 
 /** The state of one run of the command. */
@@ -82,6 +83,7 @@ const options = {
   'keep-partition': { type: 'boolean', default: false },
   format: { type: 'string' },
   encoding: { type: 'string' },
+  separator: { type: 'string' },
   timestamp: { type: 'string' },
   workspace: { type: 'string' },
   ...overrideOptions,
@@ -109,6 +111,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   const query = { topic, file: file === '-' ? undefined : file, ...sendChoices };
   const format = values.format === undefined ? undefined : parseFormat(values.format, inputFormats);
   const encoding = values.encoding === undefined ? undefined : parseEncoding(values.encoding);
+  const separator = parseSeparatorOption(values);
   const { timestamp = values['reset-retries'] ? 'now' : 'keep' } = values;
   if (timestamp !== 'now' && timestamp !== 'keep')
     throw new UsageError(`--timestamp ${timestamp}: expected now or keep`);
@@ -136,6 +139,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       findRowTypes,
       schemaTarget,
       encoding,
+      separator,
       onFormat: format === undefined ? printDetectedFormat : () => {},
       encoders,
       l10n: englishLocalizer,
@@ -170,9 +174,11 @@ function rejectOption(error: unknown): never {
 }
 
 function parseEncoding(name: string): TextEncoding {
-  const encoding = findEncoding(name);
-  if (encoding !== undefined) return encoding;
-  throw new UsageError(`--encoding ${name}: expected one of ${Object.values(encodingNames).join(', ')}`);
+  const encoding = normalizeEncoding(name);
+  if (isKnownEncoding(encoding)) return encoding;
+  throw new UsageError(
+    `--encoding ${name}: unknown encoding; expected a name such as cp949, gb18030 or windows-1252`,
+  );
 }
 
 /** Lists the other topics only if this one is missing, to suggest a name. */
@@ -198,7 +204,8 @@ async function validateAndPublish(publishing: Publishing): Promise<number> {
     );
   } catch (error) {
     if (!(error instanceof LineError)) throw error;
-    printError(`${fileName}:${error.line}: ${formatLineError(error, reading)} No message was sent.`);
+    printError(`${fileName}:${error.line}: ${formatLineError(error)} No message was sent.`);
+    printReadings(error);
     return 1;
   }
   const rereading = { ...reading, isValidated: true, onWarning: () => {}, onFormat: () => {} };
@@ -224,14 +231,17 @@ function printDetectedFormat(format: InputFormat): void {
     );
 }
 
-function formatLineError(error: LineError, { format }: MessageReaderOptions): string {
+function formatLineError(error: LineError): string {
   const reason = escapeUnprintable(error.message).replace(/(?<![.?])$/, '.');
-  if (error.remedies.length > 0) return appendFlags(reason, error.remedies);
-  if (error instanceof TextEncodingError) return reason;
-  const mayBeText = error instanceof FileSyntaxError && format === undefined;
-  if (mayBeText && error.message === notTextError().message)
-    return `${reason} To send it as one message, add --format whole. To send each line unchanged, add --format text.`;
-  return mayBeText ? `${reason} To send each line unchanged, add --format text.` : reason;
+  const readings = error instanceof TextEncodingError ? error.listReadings() : [];
+  return readings.length > 0
+    ? `${reason} Add the option that shows the text correctly, or --encoding with another name.`
+    : appendFlags(reason, error.remedies);
+}
+
+function printReadings(error: LineError): void {
+  for (const { encoding, example } of error instanceof TextEncodingError ? error.listReadings() : [])
+    printError(`  --encoding ${getEncodingName(encoding).padEnd(12)}  ${escapeUnprintable(example)}`);
 }
 
 async function* readInput({ file, reading, interrupt }: Publishing): AsyncIterable<readonly LineMessage[]> {
@@ -240,7 +250,11 @@ async function* readInput({ file, reading, interrupt }: Publishing): AsyncIterab
   const terminal = file === undefined && process.stdin.isTTY ? readTerminal(input) : undefined;
   const expected = reading.format === 'whole' ? 'the message' : 'one message per line';
   if (terminal !== undefined) printError(`enter ${expected}; press ${terminal.endKeys} to finish`);
-  for await (const batch of readMessageBatches(terminal?.chunks ?? input, reading)) {
+  const mayWait = reading.fileName === undefined && reading.format !== 'whole';
+  const notice = mayWait ? new WaitingNotice() : undefined;
+  const chunks = terminal?.chunks ?? input;
+  for await (const batch of readMessageBatches(notice?.watch(chunks) ?? chunks, reading)) {
+    if (batch.length > 0) notice?.cancel();
     yield batch;
     // A document is parsed without asynchronous I/O, which would block the timer of `limitYoungGeneration`.
     await pause();
@@ -267,7 +281,7 @@ async function sendAll(publishing: Publishing, messageCount?: number): Promise<P
 }
 
 async function publish(publishing: Publishing, messageCount?: number): Promise<number> {
-  const { topic, reading, interrupt } = publishing;
+  const { topic, interrupt } = publishing;
   const topicNames = await publishing.topicNames;
   // A second Ctrl+C ends the process.
   process.once('SIGINT', () => interrupt.abort());
@@ -283,8 +297,10 @@ async function publish(publishing: Publishing, messageCount?: number): Promise<n
     printError(`warning: there was no input. Pass a file, or use a pipe. ${consoleInputHint}`);
   if (sent > 0 && topicNames?.includes(topic) === false) printError(describeNewTopic(topic, topicNames));
   if (failure !== undefined) printFailure(failure, publishing, sent, messageCount);
-  else if (lineError !== undefined)
-    printError(`line ${lineError.line}: ${formatLineError(lineError, reading)}`);
+  else if (lineError !== undefined) {
+    printError(`line ${lineError.line}: ${formatLineError(lineError)}`);
+    printReadings(lineError);
+  }
   if (interrupt.signal.aborted && messageCount !== undefined)
     printError(`interrupted after ${formatMessageCount(sent, messageCount)}`);
   await writeStdout(`${sent} ${sent === 1 ? 'message' : 'messages'} sent to ${topic}\n`);

@@ -1,5 +1,6 @@
 /** Parses the options of `publish` that set the key, the headers and the partition. */
 import { UsageError } from '../../base/errors.ts';
+import { parseSeparator } from '../../formats/messages/csv/csvText.ts';
 import {
   type MessageOverrides,
   parseHeaderOption,
@@ -19,7 +20,7 @@ export const overrideOptions = {
 const keyOptions = ['key', 'key-field', 'key-separator'] as const;
 
 type OverrideArguments = {
-  readonly [Name in (typeof keyOptions)[number] | 'null-marker' | 'partition' | 'format']?:
+  readonly [Name in (typeof keyOptions)[number] | 'null-marker' | 'partition' | 'format' | 'separator']?:
     | string
     | undefined;
 } & {
@@ -53,6 +54,16 @@ export function parseOverrides(values: OverrideArguments): MessageOverrides {
       `--key-separator, --parse-headers and --null-marker read plain lines; remove --format ${format}`,
     );
   return overrides;
+}
+
+export function parseSeparatorOption(values: OverrideArguments): string | undefined {
+  const { separator, format = 'csv' } = values;
+  if (separator === undefined) return undefined;
+  if (!['csv', 'csv-messages', 'values'].includes(format) || splitsLines(parseOverrides(values)))
+    throw new UsageError('--separator applies only to a table; for lines with a key, use --key-separator');
+  const parsed = parseSeparator(separator);
+  if (parsed !== undefined) return parsed;
+  throw new UsageError(`--separator ${separator}: expected one character, or \\t for a tab`);
 }
 
 function parsePartition({

@@ -6,7 +6,7 @@
 import { readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { containsPath } from '../../base/containsPath.ts';
-import { decodeText } from '../../base/decodeText.ts';
+import { decodeValidText } from '../../base/decodeText.ts';
 import { avroIdlMessage } from '../../formats/schema/avro/schemaJson.ts';
 import { getMember, parseJson, parseJsonWithComments } from '../../formats/schema/exactJson.ts';
 import { stringValue } from '../../formats/schema/jsonText.ts';
@@ -228,9 +228,9 @@ async function readText(path: string, root: string | undefined): Promise<string>
     if (!stats.isFile()) throw new Error('it is not a file');
     if (stats.size > schemaLimits.characters)
       throw new Error(`it has more than ${schemaLimits.characters} bytes`);
-    const decoded = decodeText(await readFile(path));
-    if (decoded === undefined) throw new Error('it is not a text file');
-    return decoded.text;
+    const text = decodeValidText(await readFile(path));
+    if (text === undefined) throw new Error('it is not a text file in UTF-8. Save it as UTF-8');
+    return text;
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     const reason = code === 'ENOENT' ? 'it does not exist. Check the path' : message;

@@ -8,6 +8,7 @@ import { publishText } from '../../views/dashboard/publish/publishText.ts';
 import type { CommandCluster, CommandConnection } from '../commands/commandCluster.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
+import { hasUndecodedBytes } from '../naming/workspaceText.ts';
 import { createWorkspaceScope } from '../schemas/encoders.ts';
 import type { BlockDependencies } from './dependencies.ts';
 import type { FailureNotifier } from './failureNotifier.ts';
@@ -60,9 +61,18 @@ async function publishEditorText(services: PublishServices, source: EditorText):
   const { fileTargets } = services;
   const { document, selections, repeats } = source;
   const isWholeFile = selections.length === 0;
+  const texts = isWholeFile ? [document.getText()] : selections.map((range) => document.getText(range));
+  const isMisread = texts.some((text) => text.includes('\uFFFD')) && (await hasUndecodedBytes(document));
+  if (isMisread && (document.isDirty || !isWholeFile)) {
+    const text = vscode.l10n.t(
+      'Nothing was sent, because the editor could not decode some characters. Reopen the file with the correct encoding.',
+    );
+    return void showNotice('error', text);
+  }
   await publishText(vsCodeDialogs, {
     name: isWholeFile ? posix.basename(document.uri.path) : vscode.l10n.t('Selected text'),
-    texts: isWholeFile ? [document.getText()] : selections.map((range) => document.getText(range)),
+    texts,
+    undecodedBytes: isMisread ? await vscode.workspace.fs.readFile(document.uri) : undefined,
     last: repeats ? fileTargets.get(document.uri) : undefined,
     chooseTarget: () => chooseTarget(services, source),
     async saveChoices(choices) {

@@ -19,8 +19,8 @@ import { confirmWarnings, previewEdits } from './confirmRename.ts';
 import { reportRename } from './reportRename.ts';
 import { runCancellable } from './scanWithProgress.ts';
 import type { NameSources } from './topicOccurrences.ts';
-import { findFolder, relativePath, toFileUri } from './workspaceFiles.ts';
-import { hasUndecodedBytes, openWithDetectedEncoding } from './workspaceText.ts';
+import { findFolder, getFolderEncoding, relativePath, toFileUri } from './workspaceFiles.ts';
+import { hasUndecodedBytes, openWorkspaceDocument } from './workspaceText.ts';
 
 export interface RenameSources extends NameSources {
   readonly cluster: CommandCluster;
@@ -101,17 +101,22 @@ async function planInWorkspace(
     return [{ root: folder.uri.fsPath, path: relativePath(folder, uri), text: document.getText() }];
   });
   const outsideClients = listOutsideClients(liveFlow.graph);
-  const plan = await prepareRename(renames, folders, { unsaved, outsideClients, signal });
+  const plan = await prepareRename(renames, folders, {
+    unsaved,
+    outsideClients,
+    signal,
+    getEncoding: getFolderEncoding,
+  });
   const unscanned = names.index.folders
     .filter(({ lastScan }) => lastScan === undefined)
     .map(({ root }): RenameWarning => ({ kind: 'unanalyzed', root, path: '' }));
   return { ...plan, warnings: [...plan.warnings, ...unscanned] };
 }
 
-/** A file that is already open keeps its encoding, such as UTF-8 for a file in EUC-KR. */
+/** VS Code reads a file with `files.encoding`, unless the user has reopened it with another encoding. */
 async function findMisreadFile(edits: readonly RenameEdit[]): Promise<vscode.Uri | undefined> {
   for (const file of new Set(edits.map((edit) => edit.file))) {
-    const document = await openWithDetectedEncoding(toFileUri(file));
+    const document = await openWorkspaceDocument(toFileUri(file));
     if (document !== undefined && (await hasUndecodedBytes(document))) return document.uri;
   }
   return undefined;
@@ -122,7 +127,7 @@ async function applyEdits(edits: readonly RenameEdit[]): Promise<readonly vscode
   const workspaceEdit = new vscode.WorkspaceEdit();
   const documents = new Set<vscode.TextDocument>();
   for (const edit of edits) {
-    const document = await openWithDetectedEncoding(toFileUri(edit.file));
+    const document = await openWorkspaceDocument(toFileUri(edit.file));
     if (document === undefined) return undefined;
     for (const { line, column, oldText, newText } of listReplacements([edit])) {
       const range = new vscode.Range(line, column, line, column + oldText.length);

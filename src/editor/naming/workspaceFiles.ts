@@ -24,6 +24,11 @@ export function findFolder(root: string): vscode.WorkspaceFolder | undefined {
   return vscode.workspace.workspaceFolders?.find(({ uri }) => uri.fsPath === root);
 }
 
+/** Returns the setting `files.encoding` of a workspace folder. */
+export function getFolderEncoding(root: string): string | undefined {
+  return vscode.workspace.getConfiguration('files', findFolder(root)?.uri).get('encoding');
+}
+
 /** Returns the URI of a file of the model, with the scheme of its workspace folder. */
 export function toFileUri({ root, path }: { readonly root: string; readonly path: string }): vscode.Uri {
   return vscode.Uri.joinPath(findFolder(root)?.uri ?? vscode.Uri.file(root), path);
@@ -34,11 +39,11 @@ export function toFileUri({ root, path }: { readonly root: string; readonly path
  * those that VS Code may have decoded with another encoding.
  */
 export function listEditedPaths(root: string, { files }: FolderScanResult): readonly string[] {
-  const guessedPaths = new Set(files.filter(({ encoding }) => encoding).map(({ path }) => path));
+  const legacyPaths = new Set(files.filter(({ encoding }) => encoding).map(({ path }) => path));
   return vscode.workspace.textDocuments.flatMap(({ isDirty, uri }) => {
     const folder = vscode.workspace.getWorkspaceFolder(uri);
     if (folder?.uri.fsPath !== root) return [];
     const path = relativePath(folder, uri);
-    return isDirty || guessedPaths.has(path) ? [path] : [];
+    return isDirty || legacyPaths.has(path) ? [path] : [];
   });
 }

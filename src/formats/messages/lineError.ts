@@ -6,6 +6,8 @@ import type { Remedy } from './remedy.ts';
 export type LineErrorCode =
   | 'invalidMessage'
   | 'invalidSyntax'
+  | 'invalidEncoding'
+  | 'ambiguousInput'
   | 'notEncodable'
   | 'missingEncoder'
   | 'foreignSchemaId'

@@ -6,8 +6,6 @@ export type LargeText = string | Iterable<string>;
 /** The limit for one cell or value. It is Kafka's default for `socket.request.max.bytes`. */
 export const maxItemMb = 100;
 export const maxItemLength = maxItemMb * 2 ** 20;
-/** A shorter text is parsed as a whole. */
-export const largeTextLength = 2 * 2 ** 20;
 const maxHeapLength = 8 * 2 ** 20;
 
 export class TextWindow {

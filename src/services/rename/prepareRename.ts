@@ -18,20 +18,22 @@ interface RenameOptions {
   readonly unsaved?: readonly (RenameFile & { readonly text: string })[];
   readonly outsideClients?: readonly OutsideClient[];
   readonly signal?: AbortSignal;
+  /** It must match the encoding of the scan. */
+  readonly getEncoding?: (root: string) => string | undefined;
 }
 
 export async function prepareRename(
   renames: Renames,
   folders: readonly RenameFolder[],
-  { unsaved = [], outsideClients = [], signal }: RenameOptions = {},
+  { unsaved = [], outsideClients = [], signal, getEncoding }: RenameOptions = {},
 ): Promise<RenamePlan<SearchedText>> {
   const buffers = unsaved.map(
-    (file): SearchedText => ({ ...file, isIgnored: false, encoding: 'utf8', isGuessed: false }),
+    (file): SearchedText => ({ ...file, isIgnored: false, encoding: 'utf8', isFallback: false }),
   );
   const declaringFiles = await readDeclaringFiles(renames, folders);
   const terms = listSearchTerms({ renames, folders, texts: [...declaringFiles, ...buffers] });
   const roots = folders.map(({ root }) => root);
-  const found = await searchText(roots, terms, signal);
+  const found = await searchText(roots, terms, signal, getEncoding);
   const texts = new Map(found.texts.map((file) => [toFileKey(file), file]));
   const ignoredKeys = new Set(found.listed.filter(({ isIgnored }) => isIgnored).map(toFileKey));
   for (const buffer of buffers) {

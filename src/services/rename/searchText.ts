@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type SkippedFile, walkFiles } from '../../analysis/workspace/files/walk.ts';
 import { containsPath } from '../../base/containsPath.ts';
-import { type DecodedText, decodeText } from '../../base/decodeText.ts';
+import { type DecodedText, decodeText, getFallbackEncoding } from '../../base/decodeText.ts';
 import { errorCode } from '../../base/errors.ts';
 import { forEachInSlices } from '../../base/slices.ts';
 
@@ -42,20 +42,24 @@ const logFile = /\.log(?:\.[\d.-]+)?$/;
 /** Most files fit into this buffer. For the others, it is enough to detect binary contents. */
 const headBytes = 64 * 1024;
 
-/** @param terms case-sensitive substrings */
+/**
+ * @param terms case-sensitive substrings
+ * @param getEncoding returns the user's encoding for the files that are not valid UTF-8
+ */
 export async function searchText(
   roots: readonly string[],
   terms: readonly string[],
   signal?: AbortSignal,
+  getEncoding?: (root: string) => string | undefined,
 ): Promise<TextSearchResult> {
   const listed: ListedFile[] = [];
   const texts: SearchedText[] = [];
   const unsearched: FolderPath[] = [];
   const head = Buffer.allocUnsafe(headBytes);
   let retainedLength = 0;
-  const search = (file: ListedFile): void => {
+  const search = (file: ListedFile, encoding: string | undefined): void => {
     listed.push(file);
-    const decoded = readText(join(file.root, file.path), head);
+    const decoded = readText(join(file.root, file.path), head, getFallbackEncoding(file.path, encoding));
     if (decoded === undefined) return;
     if (decoded !== 'unsearched' && !terms.some((term) => decoded.text.includes(term))) return;
     if (decoded === 'unsearched' || retainedLength + decoded.text.length > maxRetainedLength) {
@@ -67,7 +71,12 @@ export async function searchText(
   };
   for (const root of new Set(roots)) {
     const files = await listFolder(root, roots, (path) => unsearched.push({ root, path }), signal);
-    await forEachInSlices(files, search, () => !signal?.aborted);
+    const encoding = getEncoding?.(root);
+    await forEachInSlices(
+      files,
+      (file) => search(file, encoding),
+      () => !signal?.aborted,
+    );
     signal?.throwIfAborted();
   }
   return { texts, unsearched, listed };
@@ -116,15 +125,15 @@ function linksOutside(path: string, roots: readonly string[]): boolean {
 }
 
 /** Returns undefined for a binary or deleted file. */
-function readText(path: string, head: Buffer): DecodedText | 'unsearched' | undefined {
+function readText(path: string, head: Buffer, fallback: string): DecodedText | 'unsearched' | undefined {
   let descriptor: number | undefined;
   try {
     descriptor = openSync(path, 'r');
     const { size } = fstatSync(descriptor);
     const length = readSync(descriptor, head, 0, head.length, 0);
-    const decoded = decodeText(head.subarray(0, length));
+    const decoded = decodeText(head.subarray(0, length), fallback);
     if (decoded === undefined || length >= size) return decoded;
-    return size > maxFileBytes ? 'unsearched' : decodeText(readFileSync(path));
+    return size > maxFileBytes ? 'unsearched' : decodeText(readFileSync(path), fallback);
   } catch (error) {
     return errorCode(error) === 'ENOENT' ? undefined : 'unsearched';
   } finally {

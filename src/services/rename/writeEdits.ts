@@ -13,7 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { decodeText, encodeText } from '../../base/decodeText.ts';
+import { decodeText, encodeText, getFallbackEncoding } from '../../base/decodeText.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { addTo } from '../../base/multimap.ts';
 import { retryWhileBusySync } from '../../base/retryWhileBusy.ts';
@@ -53,7 +53,7 @@ function prepareChange(file: RenameText, edits: readonly TextReplacement[]): Fil
   if ((statSync(path).mode & writePermissions) === 0) throw new Error('it is read-only');
   accessSync(path, constants.W_OK);
   const before = readFileSync(path);
-  const decoded = decodeText(before);
+  const decoded = decodeText(before, getFallbackEncoding(path));
   if (decoded?.text !== file.text) throw new Error('it has changed since the search');
   const { text, encoding } = decoded;
   const parts: Buffer[] = [];
@@ -61,7 +61,7 @@ function prepareChange(file: RenameText, edits: readonly TextReplacement[]): Fil
   let byteEnd = 0;
   for (const { offset, oldText, newText } of edits) {
     const oldBytes = encodeText(oldText, encoding);
-    // An invalid sequence has at least one byte, so this is a lower bound. It also omits the byte order mark.
+    // U+FFFD can stand for one byte, so this is a lower bound. It also omits the byte order mark.
     const skipped = text.slice(textEnd, offset);
     const minStart = byteEnd + encodeText(skipped.replaceAll('\uFFFD', '?'), encoding).length;
     const start = before.indexOf(oldBytes, minStart);

@@ -6,18 +6,12 @@
 import { basename, resolve } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
 import type { Localizer } from '../../base/localizer.ts';
-import {
-  checkDecoded,
-  chooseEncoding,
-  UnclearEncodingError,
-} from '../../client/produce/input/inputEncoding.ts';
 import { readCsvObjects } from '../../formats/messages/csv/csvObjects.ts';
-import { findCsvTable } from '../../formats/messages/csv/csvText.ts';
-import { detectFileLayout, formatOfName, toInputSample } from '../../formats/messages/input/fileLayout.ts';
-import { openLargeJsonDocument, shortenSample } from '../../formats/messages/input/largeJsonDocument.ts';
-import { type JsonItem, splitJsonDocument } from '../../formats/messages/json/jsonDocument.ts';
+import { findCsvTable, findSingleColumn, toDataTable } from '../../formats/messages/csv/csvTable.ts';
+import { formatOfName } from '../../formats/messages/input/inputFormat.ts';
+import { openJsonDocument } from '../../formats/messages/input/openJsonDocument.ts';
+import type { JsonItem } from '../../formats/messages/json/jsonDocument.ts';
 import { LineError } from '../../formats/messages/lineError.ts';
-import { largeTextLength } from '../../formats/messages/textWindow.ts';
 import { type JsonNode, parseJson } from '../../formats/schema/exactJson.ts';
 import { readTextFile } from './textFile.ts';
 
@@ -53,32 +47,33 @@ export async function readRowFile(path: string, { folder, root, l10n }: FileAcce
   if ('failure' in file) return file;
   const { text } = file;
   const format = formatOfName(path);
-  const isDocument =
-    format === 'json' && detectFileLayout(toInputSample(shortenSample(text)), format) === 'json';
-  let readRows = format === 'csv' ? csvRows : lineRows;
-  const rows = { length: 0, [Symbol.iterator]: () => readRows(text) };
+  let readRows = (): Iterator<FileRow> => lineRows(text);
+  const rows = { length: 0, [Symbol.iterator]: () => readRows() };
   let first: JsonNode | undefined;
   try {
-    if (file.isGuessed) checkDecoded([text], chooseEncoding([file.bytes], 1), 1);
-    if (isDocument) readRows = await openDocumentRows(text);
+    if (format === 'csv') readRows = openCsvRows(text, path);
+    if (format === 'json') readRows = await openDocumentRows(text);
     for (const { data } of rows) {
       first ??= data;
       if (++rows.length % rowsPerSlice === 0) await pause();
     }
   } catch (error) {
-    if (error instanceof UnclearEncodingError)
-      return { failure: l10n.t('The encoding of {0} is not clear. Save the file in UTF-8.', basename(path)) };
     if (!(error instanceof LineError)) throw error;
-    return { failure: `${basename(path)}:${error.line}: ${error.localize(l10n)}` };
+    const needsSeparator = error.remedies.some(({ option }) => option === 'separator');
+    const hint = needsSeparator ? ` ${l10n.t('Add a first line such as {0} to the file.', 'sep=;')}` : '';
+    return { failure: `${basename(path)}:${error.line}: ${error.localize(l10n)}${hint}` };
   }
   if (first === undefined)
     return { failure: l10n.t('{0} has no rows. Add one row for each message.', basename(path)) };
   return { rows, columns: first.type === 'object' ? first.members.map(({ name }) => name.value) : [] };
 }
 
-function* csvRows(text: string): Generator<FileRow> {
-  const table = findCsvTable(text);
-  if (table !== undefined) yield* readCsvObjects(table);
+/** The first line is always the header. */
+function openCsvRows(text: string, fileName: string): () => Iterator<FileRow> {
+  const found =
+    findCsvTable(text, { fileName }, (_names, hasTitle) => !hasTitle) ?? findSingleColumn(text, {});
+  const table = found && toDataTable(found);
+  return () => (table === undefined ? [].values() : readCsvObjects(table));
 }
 
 function* lineRows(text: string): Generator<FileRow> {
@@ -90,8 +85,7 @@ function* lineRows(text: string): Generator<FileRow> {
 }
 
 async function openDocumentRows(text: string): Promise<() => Generator<FileRow>> {
-  if (text.length < largeTextLength) return () => itemRows(splitJsonDocument(text));
-  for (const opening = openLargeJsonDocument(text); ; await pause()) {
+  for (const opening = openJsonDocument(text); ; await pause()) {
     const { done, value } = opening.next();
     if (done) return () => itemRows(value);
   }

@@ -1,14 +1,10 @@
-/** Reads a text file that a `.kafka` file depends on, and detects its encoding. */
+/** Reads a text file that a `.kafka` file depends on. It must be Unicode. */
 import { readFile, stat } from 'node:fs/promises';
-import { type DecodedText, decodeText } from '../../base/decodeText.ts';
+import { decodeValidText } from '../../base/decodeText.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { isInsideRoot } from '../../client/schemas/schemaFile.ts';
 
 const maxMegabytes = 20;
-
-export interface TextFile extends DecodedText {
-  readonly bytes: Buffer;
-}
 
 /**
  * Returns the text of a file, or a localized error message.
@@ -18,7 +14,7 @@ export async function readTextFile(
   path: string,
   root: string | undefined,
   l10n: Localizer,
-): Promise<TextFile | { readonly failure: string }> {
+): Promise<{ readonly text: string } | { readonly failure: string }> {
   try {
     if (!(await isInsideRoot(path, root))) {
       return {
@@ -34,10 +30,9 @@ export async function readTextFile(
         failure: l10n.t('{0} is larger than {1} MiB. Split it into several files.', path, maxMegabytes),
       };
     }
-    const bytes = stats.isFile() ? await readFile(path) : undefined;
-    const decoded = bytes && decodeText(bytes);
-    if (bytes !== undefined && decoded !== undefined) return { ...decoded, bytes };
-    return { failure: l10n.t('{0} is not a text file. Save it as text in UTF-8.', path) };
+    const text = stats.isFile() ? decodeValidText(await readFile(path)) : undefined;
+    if (text !== undefined) return { text };
+    return { failure: l10n.t('{0} is not a text file in UTF-8. Save it as UTF-8.', path) };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     return { failure: code === 'ENOENT' ? l10n.t('{0} does not exist. Check the path.', path) : message };

@@ -20,6 +20,8 @@ import type {
 } from '../../analysis/workspace/control.ts';
 
 export interface LintThreadOptions extends LintSetup {
+  /** Returns the user's encoding for the files of a folder that are not valid UTF-8. */
+  getEncoding?(folder: string): string | undefined;
   readonly maxHeapMb?: number;
   /** The longest time without a message from the thread while a request is pending. */
   readonly timeoutMs?: number;
@@ -89,7 +91,7 @@ export class LintThread {
    */
   async scan(folder: string, options: ThreadScanOptions = {}): Promise<FolderScanResult> {
     const response = await this.#requestWithRestarts(
-      (id, excluded) => ({ kind: 'scan', id, folder, paths: options.paths, excluded }),
+      (id, files) => ({ kind: 'scan', id, folder, paths: options.paths, ...files }),
       folder,
       options,
     );
@@ -103,7 +105,7 @@ export class LintThread {
    */
   async findPayloads(folder: string, topic: string, options: PayloadOptions = {}): Promise<TopicPayloads> {
     const response = await this.#requestWithRestarts(
-      (id, excluded) => ({ kind: 'payloads', id, folder, topic, preferred: options.preferred, excluded }),
+      (id, files) => ({ kind: 'payloads', id, folder, topic, preferred: options.preferred, ...files }),
       folder,
       options,
     );
@@ -115,7 +117,7 @@ export class LintThread {
   async checkTypeId(query: TypeIdQuery): Promise<TypeIdRejection | undefined> {
     const folder = query.root;
     const response = await this.#requestWithRestarts(
-      (id, excluded) => ({ kind: 'typeId', id, folder, query, excluded }),
+      (id, files) => ({ kind: 'typeId', id, folder, query, ...files }),
       folder,
       {},
     );
@@ -128,7 +130,10 @@ export class LintThread {
   }
 
   async #requestWithRestarts(
-    createRequest: (id: number, excluded: readonly string[]) => LintRequest,
+    createRequest: (
+      id: number,
+      files: { excluded: readonly string[]; encoding: string | undefined },
+    ) => LintRequest,
     folder: string,
     { signal, progress }: ThreadScanOptions,
   ): Promise<LintResponse> {
@@ -138,7 +143,11 @@ export class LintThread {
       const cancel = () => this.#worker?.postMessage({ kind: 'cancel', id } satisfies LintRequest);
       signal?.addEventListener('abort', cancel, { once: true });
       try {
-        return await this.#request(createRequest(id, this.#getExcludedPaths(folder)), progress);
+        const files = {
+          excluded: this.#getExcludedPaths(folder),
+          encoding: this.#options.getEncoding?.(folder),
+        };
+        return await this.#request(createRequest(id, files), progress);
       } catch (error) {
         if (!(error instanceof LimitExceededError) || restarts === maxRestarts) throw error;
       } finally {

@@ -1,7 +1,7 @@
 // Tests decoding of text in the encodings that editors, Windows and spreadsheets use.
 import assert from 'node:assert/strict';
 import iconv from 'iconv-lite';
-import { decodePieces, decodeText } from '../../../src/base/decodeText.ts';
+import { decodeText, decodeValidText, getFallbackEncoding } from '../../../src/base/decodeText.ts';
 
 const korean = '# 주문 서비스, 똠방각하\ntopic=orders\n';
 const western = '# Größe – déjà vu, 5 €\ntopic=orders\n';
@@ -13,39 +13,36 @@ function bytes(...parts: readonly (string | readonly number[])[]): Uint8Array {
 }
 
 describe('decodeText', () => {
-  for (const [description, encoded, encoding, isGuessed] of [
-    ['in UTF-8', Buffer.from(korean), 'utf8', false],
-    ['in UTF-8 with a BOM', bytes([0xef, 0xbb, 0xbf], korean), 'utf8', false],
-    [
-      'in UTF-16 LE ("Unicode" in Notepad)',
-      iconv.encode(korean, 'utf16le', { addBOM: true }),
-      'utf16le',
-      false,
-    ],
-    ['in UTF-16 BE', iconv.encode(korean, 'utf16be', { addBOM: true }), 'utf16be', false],
-    ['in UTF-16 without a BOM', iconv.encode(korean, 'utf16le'), 'utf16le', false],
-    ['in UTF-16 BE without a BOM', iconv.encode(korean, 'utf16be'), 'utf16be', false],
-    ['in EUC-KR with the Windows extensions (CP949)', iconv.encode(korean, 'cp949'), 'euckr', true],
-  ] as const) {
-    it(`decodes text ${description}`, () => {
-      assert.deepEqual(decodeText(encoded), { text: korean, encoding, isGuessed });
+  for (const encoding of ['utf8', 'utf16le', 'utf16be', 'utf32le', 'utf32be']) {
+    it(`decodes ${encoding} with a byte order mark, whatever the fallback`, () => {
+      const encoded = iconv.encode(korean, encoding, { addBOM: true });
+      assert.deepEqual(decodeText(encoded, 'euckr'), { text: korean, encoding, isFallback: false });
     });
   }
+
+  it('searches UTF-16 without a byte order mark, but does not accept it as valid', () => {
+    for (const encoding of ['utf16le', 'utf16be']) {
+      assert.equal(decodeText(iconv.encode(korean, encoding))?.text, korean);
+      assert.equal(decodeValidText(iconv.encode(korean, encoding)), undefined);
+    }
+  });
 
   it('skips the half line feed that `head` leaves at the end of UTF-16', () => {
     const cut = Buffer.from('\uFEFFfirst\nsecond\n', 'utf16le').subarray(0, -1);
     assert.equal(decodeText(cut)?.text, 'first\nsecond');
-    assert.deepEqual([...decodePieces([cut], 'utf16le')], ['first\nsecond']);
   });
 
-  it('decodes dashes and the euro sign in Windows-1252', () => {
-    const expected = { text: western, encoding: 'windows1252', isGuessed: true };
-    assert.deepEqual(decodeText(iconv.encode(western, 'windows1252')), expected);
+  it("uses the encoding of the editor, and otherwise Java's rule for properties", () => {
+    const expected = { text: western, encoding: 'windows1252', isFallback: true };
+    const fallback = getFallbackEncoding('A.java', 'windows1252');
+    assert.deepEqual(decodeText(iconv.encode(western, 'windows1252'), fallback), expected);
+    assert.equal(getFallbackEncoding('a.properties', 'utf8bom'), 'iso88591');
+    assert.equal(getFallbackEncoding('A.java', 'unknown'), 'utf8');
   });
 
   it('falls back to the encoding of the file format if the text is not Unicode', () => {
     const latin = Buffer.from('password=Gr\xfc\xdfe\x80', 'latin1');
-    const expected = { text: 'password=Grüße\x80', encoding: 'iso88591', isGuessed: false };
+    const expected = { text: 'password=Grüße\x80', encoding: 'iso88591', isFallback: true };
     assert.deepEqual(decodeText(latin, 'iso88591'), expected);
     const asJavaReads = iconv.encode(korean, 'cp949');
     assert.equal(decodeText(asJavaReads, 'iso88591')?.text, asJavaReads.toString('latin1'));
@@ -57,12 +54,18 @@ describe('decodeText', () => {
   });
 
   it('accepts valid UTF-8 that contains a replacement character', () => {
-    assert.deepEqual(decodeText(bytes('a\uFFFDb')), { text: 'a\uFFFDb', encoding: 'utf8', isGuessed: false });
+    assert.deepEqual(decodeText(bytes('a\uFFFDb')), {
+      text: 'a\uFFFDb',
+      encoding: 'utf8',
+      isFallback: false,
+    });
   });
 
-  it('decodes UTF-8 with a damaged character as UTF-8, and marks the encoding as guessed', () => {
-    const expected = { text: `${korean}\uFFFD`, encoding: 'utf8', isGuessed: true };
-    assert.deepEqual(decodeText(bytes(korean, [0xec])), expected);
+  it('retains only the ASCII text of an unknown encoding, with one character per byte', () => {
+    const encoded = iconv.encode('치킨 샾=orders', 'cp949');
+    const text = `${'\uFFFD'.repeat(4)} \uFFFD\uFFFD=orders`;
+    assert.deepEqual(decodeText(encoded), { text, encoding: 'utf8', isFallback: true });
+    assert.equal(decodeValidText(encoded), undefined);
   });
 
   it('converts a single CR to LF', () => {
@@ -70,7 +73,7 @@ describe('decodeText', () => {
   });
 
   it('decodes empty input', () => {
-    assert.deepEqual(decodeText(new Uint8Array()), { text: '', encoding: 'utf8', isGuessed: false });
+    assert.deepEqual(decodeText(new Uint8Array()), { text: '', encoding: 'utf8', isFallback: false });
   });
 
   it('returns undefined for binary data such as images and key stores', () => {

@@ -53,7 +53,7 @@ export interface FileRecord {
   /** The string literals that are labelled as topics. */
   readonly labelledNames: readonly LocatedName[];
   readonly connectStorageValues: readonly string[];
-  /** Set if the encoding was guessed. */
+  /** The fallback encoding, if the file is not valid Unicode. */
   readonly encoding: TextEncoding | undefined;
   /**
    * The declarations and words of the file. They are only computed when the cross-file analysis needs them.
@@ -96,8 +96,9 @@ export class SourceFile {
   }
 
   /**
-   * Opens a file, and reuses the `previous` record if the content is unchanged. If the file cannot be used,
+   * Opens a file, and reuses the `cached` record if the content is unchanged. If the file cannot be used,
    * returns the reason.
+   * @param fallback the encoding of the file if it is not valid UTF-8
    * @param indexedFamilies the language families for which `FileRecord.index` will probably be needed.
    * Building the index now avoids reading the file a second time.
    */
@@ -105,9 +106,11 @@ export class SourceFile {
     absolutePath: string,
     path: string,
     recogniser: Recogniser,
-    previous: FileRecord | undefined,
+    cached: FileRecord | undefined,
+    fallback: TextEncoding,
     indexedFamilies: ReadonlySet<LanguageFamily | undefined>,
   ): SourceFile | SkippedFile {
+    const previous = (cached?.encoding ?? fallback) === fallback ? cached : undefined;
     let stamp: string;
     let bytes: Buffer;
     try {
@@ -123,7 +126,7 @@ export class SourceFile {
     const hash = hashContent(bytes);
     if (previous?.hash === hash)
       return new SourceFile(absolutePath, path, recogniser, { ...previous, stamp });
-    const decoded = decodeText(bytes);
+    const decoded = decodeText(bytes, fallback);
     if (decoded === undefined) return { path, reason: 'binary' };
     const file = new SourceFile(
       absolutePath,
@@ -153,7 +156,7 @@ export class SourceFile {
     try {
       const bytes = readFileSync(this.#absolutePath);
       if (hashContent(bytes) !== this.record.hash) this.#markChanged();
-      return decodeTextOrEmpty(bytes);
+      return decodeTextOrEmpty(bytes, this.record.encoding);
     } catch {
       this.#markChanged();
       return '';
@@ -189,7 +192,7 @@ export function findLabelledNames({ language, hasLabels }: Recogniser, text: str
 }
 
 function createRecord(
-  { text, encoding, isGuessed }: DecodedText,
+  { text, encoding, isFallback }: DecodedText,
   recogniser: Recogniser,
   stamp: string,
   hash: string,
@@ -201,7 +204,7 @@ function createRecord(
     projectWide: getProjectWideFlags(recogniser, text),
     labelledNames: findLabelledNames(recogniser, text),
     connectStorageValues: findConnectStorageValues(text),
-    encoding: isGuessed ? encoding : undefined,
+    encoding: isFallback ? encoding : undefined,
     analyses: [],
     hasPropertySource: recogniser.language !== undefined && /@PropertySources?\(/.test(text),
   };

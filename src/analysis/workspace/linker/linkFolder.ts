@@ -33,7 +33,7 @@ export interface FileNames {
   /** The path relative to the folder, with forward slashes. */
   readonly path: string;
   readonly names: readonly LocatedName[];
-  /** Set if the encoding was guessed. An editor may read such a file as UTF-8, which changes the columns. */
+  /** Set if the file is not Unicode. An editor may use another encoding, which changes the columns. */
   readonly encoding?: TextEncoding;
 }
 

@@ -1,52 +1,36 @@
 /**
- * Classifies an input, from the options and its start. All front ends use the same rules. An input is
- * rejected if it has two meanings, and one of them would lose data.
+ * Classifies an input from the options, its name and its first line that is not blank. The rules are in the
+ * order of the manual's table. More lines are read only if the first one can continue in them, so the result
+ * never depends on timing or size.
  */
-
-import { isUtf8 } from 'node:buffer';
+import { startsLikeUtf16 } from '../../../base/decodeText.ts';
 import type { Localizer } from '../../../base/localizer.ts';
-import { truncateText } from '../../../formats/kafkaFile/syntax.ts';
-import { findObjectTable } from '../../../formats/messages/csv/csvObjects.ts';
 import { findMessageTable, hasKeyColumn, listUnknownColumns } from '../../../formats/messages/csv/csvRow.ts';
-import { type CsvTable, findCsvTable, nameColumns } from '../../../formats/messages/csv/csvText.ts';
+import { separatorLine, type TableOptions } from '../../../formats/messages/csv/csvTable.ts';
 import { detectCompression } from '../../../formats/messages/formats/detectCompression.ts';
-import { isConsumerOutput } from '../../../formats/messages/input/consoleLineReader.ts';
-import { detectPayloadKind } from '../../../formats/messages/input/detectPayloadKind.ts';
 import {
-  areKeyedMessages,
-  detectFileLayout,
-  detectKeySeparator,
-  detectStreamLayout,
-  detectToolOfLines,
-  type FileLayout,
   formatOfName,
-  hasLaterMessages,
-  type InputSample,
-  isToolArray,
-  looksLikeTable,
-  maxSampleLines,
-  toInputSample,
-} from '../../../formats/messages/input/fileLayout.ts';
-import {
   type InputFormat,
   isToolFormat,
   type ToolFormat,
-  toolNames,
 } from '../../../formats/messages/input/inputFormat.ts';
-import type { MessageOverrides } from '../../../formats/messages/input/messageOverrides.ts';
-import { detectTool, findSimilarTool } from '../../../formats/messages/input/tools/toolLayouts.ts';
-import { isJson, type JsonItem } from '../../../formats/messages/json/jsonDocument.ts';
-import { RawJson } from '../../../formats/messages/json/rawJson.ts';
+import { type MessageOverrides, splitsLines } from '../../../formats/messages/input/messageOverrides.ts';
+import { readFirstObject } from '../../../formats/messages/input/openJsonDocument.ts';
+import { detectTool } from '../../../formats/messages/input/tools/toolLayouts.ts';
+import { checkFirstValue } from '../../../formats/messages/json/jsonDocument.ts';
+import { isJsonBytes } from '../../../formats/messages/json/jsonScanner.ts';
 import {
-  isAmbiguousField,
+  isKeyedMessage,
   isMessageLine,
-  listExtraFields,
+  looksLikeMessage,
 } from '../../../formats/messages/jsonLines/jsonLine.ts';
-import { FileSyntaxError, LineError } from '../../../formats/messages/lineError.ts';
-import type { LargeText } from '../../../formats/messages/textWindow.ts';
-import { notTextError } from './inputText.ts';
+import { FileSyntaxError } from '../../../formats/messages/lineError.ts';
+import type { Remedy } from '../../../formats/messages/remedy.ts';
+import type { InputBytes } from './inputBytes.ts';
+import { TextEncodingError } from './inputEncoding.ts';
+import { isOneValue, lineOrWholeRemedies } from './isOneValue.ts';
 
-export interface LayoutOptions {
+export interface LayoutOptions extends TableOptions {
   readonly overrides?: MessageOverrides | undefined;
   /** Undefined for a stream, such as standard input. */
   readonly fileName: string | undefined;
@@ -54,210 +38,105 @@ export interface LayoutOptions {
   readonly format?: InputFormat | undefined;
   readonly l10n: Localizer;
   /** Called at most once for each kind of warning. */
-  onWarning(text: string): void;
+  onWarning(text: string, remedies?: readonly Remedy[]): void;
 }
 
-/** `whole` is one value. A tool's name means one message of that tool per line. */
-export type InputLayout = FileLayout | 'whole' | ToolFormat;
+/**
+ * - `text`: each line is a value, also an empty line.
+ * - `consoleLines`: each line has the columns of Kafka's console tools.
+ * - `values`: each line is a JSON value. Blank lines are skipped.
+ * - `json`: each line is a JSON message with the fields of an export. Blank lines are skipped.
+ * - the name of a tool: each line is a message of that tool.
+ * - `document`: a JSON array, or values that span several lines.
+ * - `csv`: a header, and one message per row.
+ * - `whole`: one value.
+ */
+export type InputLayout = Exclude<InputFormat, 'csv-messages'> | 'consoleLines' | 'document';
 
-const maxListedFields = 5;
-/** A short binary message can look like text in a legacy encoding. */
-const binaryFileName = /\.(?:avro|bin|binpb|cbor|mpk|msgpack|pb)$/i;
+/** The first bytes of gzip, ZIP (also .xlsx), .xls, Avro container files and Parquet. */
+const archiveSignature = /^(?:1f8b08|504b0304|d0cf11e0|4f626a01|5041523115)/;
 /** A compressed list of messages is rejected, because it is not meant as one value. */
 const listFileName = /\.(?:[ct]sv|jsonl|ndjson)(?:\.gz)?$/i;
 
-/**
- * @param text the decoded `head`, or undefined if the input cannot be text
- * @throws {LineError} if the input is ambiguous, or needs an option
- */
-export function chooseLayout(head: Buffer, text: string | undefined, options: LayoutOptions): InputLayout {
-  const { format, fileName } = options;
-  if (format === 'text' || format === 'whole') return format;
-  if (text === undefined) {
-    const isOneValue = detectCompression(head) === 'gzip' && !listFileName.test(fileName ?? '');
-    if (format === undefined && isOneValue) return 'whole';
-    throw notTextError();
+/** @throws {LineError} if the input is ambiguous, or needs an option */
+export async function chooseLayout(input: InputBytes, options: LayoutOptions): Promise<InputLayout> {
+  const { format, fileName, separator, overrides = {} } = options;
+  const named = formatOfName(fileName ?? '');
+  if (format === 'text') return splitsLines(overrides) ? 'consoleLines' : format;
+  const { bytes } = await input.peekLine();
+  if (archiveSignature.test(bytes.toString('hex', 0, 5))) {
+    const isValue = detectCompression(bytes) === 'gzip' && !listFileName.test(fileName ?? '');
+    if (isValue && format === undefined && !splitsLines(overrides)) return 'whole';
+    const template = 'This is not a text file. Save it as CSV or JSON Lines.';
+    throw new FileSyntaxError(1, template).withRemedies('ambiguousInput', ...lineOrWholeRemedies);
   }
-  const sample = toInputSample(text);
-  if (format !== undefined) return findLayoutOfFormat(sample, format, fileName);
-  const tool = detectToolOfLines(sample);
-  if (tool !== undefined) return tool;
-  if (isToolArray(sample)) return 'json';
-  const layout =
-    fileName === undefined ? detectStreamLayout(sample) : detectFileLayout(sample, formatOfName(fileName));
-  if (layout === 'json' || layout === 'csv') return layout;
-  if (layout === 'text') {
-    const hasBinaryName = binaryFileName.test(fileName ?? '') && !isUtf8(head);
-    if (hasBinaryName || detectPayloadKind(head, text) !== undefined) return 'whole';
+  if (named !== 'binary' && startsLikeUtf16(bytes)) throw TextEncodingError.at(1, bytes, undefined);
+  if (splitsLines(overrides)) return 'consoleLines';
+  const hasSeparator = separator !== undefined && (format === undefined || format === 'values');
+  if (format === 'csv' || format === 'csv-messages' || hasSeparator) return 'csv';
+  const [line = ''] = await input.peekTexts(1);
+  const isJsonLine = /^[[{]/.test(line) && isJsonBytes(Buffer.from(line));
+  if (await startsDocument(input, line, isJsonLine, options)) return 'document';
+  if (format === 'json' || isToolFormat(format)) return format;
+  if (format === undefined) {
+    const tool = await detectToolOfLines(input, line);
+    if (tool !== undefined) return tool;
+    if (isJsonLine ? isMessageLine(line) : looksLikeMessage(line)) return 'json';
   }
-  const [json = ''] = sample.lines;
-  const first = { line: text.slice(0, text.indexOf(json)).split('\n').length, json };
-  if (layout === 'messageLines') checkFirstMessage(first);
-  else checkValueLines(sample, first, layout, options);
-  return layout;
+  if (isJsonLine) return fileName === undefined && format === undefined ? 'text' : 'values';
+  if (named === 'csv' || hasMessageHeader(await peekHeader(input))) return 'csv';
+  if (named === 'json' || named === 'jsonl' || format === 'values') return 'values';
+  if (named === 'binary') return 'whole';
+  return (await isOneValue(input, line, named === 'text')) ? 'whole' : 'text';
 }
 
-function findLayoutOfFormat(sample: InputSample, format: InputFormat, fileName = ''): InputLayout {
-  if (format === 'csv' || format === 'csv-messages') return 'csv';
-  if (format === 'values') {
-    const layout = isToolArray(sample) ? 'json' : detectFileLayout(sample, formatOfName(fileName) ?? 'json');
-    return layout === 'json' || layout === 'csv' ? layout : 'valueLines';
-  }
-  if (detectFileLayout(sample, 'json') === 'json') return 'json';
-  return isToolFormat(format) ? format : 'messageLines';
+/** Returns the text up to the end of the first line of a table, including a `sep=` line. */
+export async function peekHeader(input: InputBytes): Promise<string> {
+  const first = await input.peekLine();
+  const hasSeparatorLine = separatorLine.test(first.bytes.toString('latin1', 0, 100));
+  const { end } = hasSeparatorLine ? await input.peekLine(first.end) : first;
+  const text = (await input.peek(end)).toString();
+  // If the lines end with a single CR, all of them were peeked.
+  return text.replace(/^(\s*(?:sep=.\r)?[^\r\n]*)\r(?!\n).*/is, '$1').replaceAll(/\r(?!\n)/g, '\n');
 }
 
-/** Reports the first sign that the lines are more than plain values. */
-function checkValueLines(
-  sample: InputSample,
-  first: JsonItem,
-  layout: FileLayout,
+/** Returns true if the line names a key and a value, or only several columns of a message. */
+function hasMessageHeader(header: string): boolean {
+  const table = /^\s*[[{]/.test(header) ? undefined : findMessageTable(header, {});
+  if (table === undefined) return false;
+  return hasKeyColumn(table) || (table.names.length > 1 && listUnknownColumns(table).length === 0);
+}
+
+/** A single unfinished line is text, because users send truncated JSON to test their consumers. */
+async function startsDocument(
+  input: InputBytes,
+  line: string,
+  isJsonLine: boolean,
   options: LayoutOptions,
-): void {
-  const { overrides, l10n, onWarning } = options;
-  if (hasLaterMessages(sample)) throw notMessageError(first);
-  if (isJson(first.json)) {
-    warnAboutExtraFields(first, options);
-    return;
-  }
-  if (isConsumerOutput(sample.text)) {
-    const template =
-      'These seem to be lines of the console consumer. To read their columns, add --key-separator.';
-    throw new FileSyntaxError(first.line, template);
-  }
-  const separator = overrides?.key === undefined ? detectKeySeparator(sample) : undefined;
-  if (separator !== undefined) {
-    const template = 'Each line seems to start with a key. To read the keys, add --key-separator {0}.';
-    if (layout !== 'text') throw new FileSyntaxError(first.line, template, JSON.stringify(separator));
-    onWarning(l10n.t(template, JSON.stringify(separator)));
-  } else if (layout === 'text' && looksLikeTable(sample)) {
-    onWarning(l10n.t('Each line is sent as text. To send each row of a table as JSON, add --format csv.'));
-  }
+): Promise<boolean> {
+  if (line === '[' || line === '{') return true;
+  if (line.startsWith('[') && isList(line, options))
+    return !isJsonLine || (await input.peekTexts(2)).length === 1;
+  if (isJsonLine || checkFirstValue(`${line}\n`) !== 'open') return false;
+  const lines = await input.peekTexts(2);
+  return lines.length === 2 && checkFirstValue(`${lines.join('\n')}\n`) !== 'invalid';
 }
 
-/** @throws {LineError} if the object can also be a row of data */
-function checkFirstMessage({ line, json }: JsonItem): void {
-  const names = RawJson.scan(Buffer.from(json))?.entries.map(({ name }) => name) ?? [];
-  const ambiguous = listAmbiguousFields(names);
-  if (ambiguous.length > 0) throw new AmbiguousFieldsError(line, ambiguous, 'json');
+/** Returns true if the items of an array in one line are the messages. Otherwise, it is one value. */
+function isList(line: string, { fileName, format }: LayoutOptions): boolean {
+  const named = formatOfName(fileName ?? '');
+  if (named === 'json' || (format !== undefined && named !== 'jsonl')) return true;
+  const item = readFirstObject(line);
+  if (item === undefined) return false;
+  if (detectTool(item) !== undefined) return true;
+  if (fileName === undefined) return isKeyedMessage(item);
+  return named !== 'jsonl' || isMessageLine(item);
 }
 
-function listAmbiguousFields(names: readonly string[]): readonly string[] {
-  const fields = new Set(names);
-  return names.filter((name) => isAmbiguousField(name, fields));
-}
-
-/** An item or a table can be a message as well as a row of data. */
-export class AmbiguousFieldsError extends LineError {
-  /** @param format the format that reads the input as messages */
-  constructor(line: number, names: readonly string[], format: InputFormat) {
-    const template =
-      'This can be a message or a row of data, because it has these fields: {0}. To send it whole, add --format values. To send only "value" as the value, add --format {1}.';
-    super(line, template, formatFields(names), format);
-  }
-}
-
-/**
- * Finds the header of a CSV text, and decides whether its rows are messages or become JSON objects.
- * @throws {LineError} if there is no header, or if the columns are ambiguous
- */
-export function chooseTable(
-  text: LargeText,
-  { format, fileName = '' }: LayoutOptions,
-): { readonly table: CsvTable; readonly hasMessages: boolean } {
-  const found = format === 'values' ? undefined : findMessageTable(text);
-  if (found !== undefined) {
-    const table = nameColumns(found);
-    if (format === 'csv-messages') return { table, hasMessages: true };
-    const unknown = listUnknownColumns(table);
-    if (unknown.length === 0 || hasKeyColumn(table)) {
-      const ambiguous = [...unknown, ...listAmbiguousFields(table.names.map((name) => name.toLowerCase()))];
-      if (ambiguous.length > 0) throw new AmbiguousFieldsError(table.header.line, ambiguous, 'csv-messages');
-      if (mayBeDataRow(table, text))
-        throw new AmbiguousFieldsError(table.header.line, table.names, 'csv-messages');
-      return { table, hasMessages: true };
-    }
-  }
-  if (format === 'csv-messages') throw new FileSyntaxError(1, 'The table has no column "{0}".', 'value');
-  const isCsv = format === 'csv' || formatOfName(fileName) === 'csv';
-  const table = findObjectTable(text, isCsv, format === 'values');
-  if (table !== undefined) return { table: nameColumns(table), hasMessages: false };
-  throw new FileSyntaxError(
-    1,
-    'A CSV file needs a first line that names its columns. A name cannot look like data, such as a number or an ID.',
-  );
-}
-
-/** Returns true if the header can also be a row of a table that starts above it. */
-function mayBeDataRow({ header, names, separator, hasTitle }: CsvTable, text: LargeText): boolean {
-  if (!hasTitle) return false;
-  const firstWide = findCsvTable(text, (cells) => cells.length >= Math.max(names.length, 2));
-  return firstWide?.separator === separator && firstWide.header.line < header.line;
-}
-
-/** @throws {LineError} if the first item is ambiguous, or is the only one that is not a message */
-export function detectItemFormat(
-  document: Iterable<JsonItem>,
-  isArray: boolean,
-  options: LayoutOptions,
-): InputFormat {
-  const items: JsonItem[] = [];
-  for (const item of document) {
-    if (items.push(item) === maxSampleLines) break;
-    // Outside an array, the messages before an invalid one are still returned.
-    if (!isArray && items.length === 1 && isMessageLine(item.json)) break;
-  }
-  const [first] = items;
-  if (first === undefined) return 'values';
-  const texts = items.map(({ json }) => json);
-  const tool = detectTool(texts);
-  if (tool !== undefined) return tool;
-  if (isMessageLine(first.json)) {
-    checkFirstMessage(first);
-    return 'json';
-  }
-  if (areKeyedMessages(texts.slice(1))) throw notMessageError(first);
-  warnAboutExtraFields(first, options);
-  return 'values';
-}
-
-function warnAboutExtraFields({ line, json }: JsonItem, options: LayoutOptions): void {
-  const fields = listExtraFields(json);
-  if (fields.length === 0) {
-    warnAboutSimilarTool({ line, json }, options);
-    return;
-  }
-  const { l10n, overrides } = options;
-  const template =
-    (overrides?.key ?? overrides?.keyField) === undefined
-      ? 'Each whole object is sent as a value, without a key, because line {0} has fields that a message does not have: {1}.'
-      : 'Each whole object is sent as a value, because line {0} has fields that a message does not have: {1}.';
-  options.onWarning(l10n.t(template, line, formatFields(fields)));
-}
-
-function warnAboutSimilarTool({ line, json }: JsonItem, { l10n, onWarning }: LayoutOptions): void {
-  const similar = findSimilarTool(json);
-  if (similar === undefined) return;
-  const template =
-    'Each whole object is sent as a value, because line {0} differs from the format of {1} in these fields: {2}.';
-  onWarning(l10n.t(template, line, toolNames[similar.tool], formatFields(similar.differingFields)));
-}
-
-function notMessageError({ line, json }: JsonItem): FileSyntaxError {
-  const fields = listExtraFields(json);
-  if (fields.length > 0) {
-    const template = 'Unlike the next messages, this one has unknown fields: {0}. Remove them.';
-    return new FileSyntaxError(line, template, formatFields(fields));
-  }
-  const template =
-    'This line is not a message with "key" and "value", but the next lines are. Fix or remove it.';
-  return new FileSyntaxError(line, template);
-}
-
-export function formatFields(names: readonly string[]): string {
-  const listed = names
-    .slice(0, maxListedFields)
-    .map((name) => truncateText(name))
-    .join(', ');
-  return names.length > maxListedFields ? `${listed}, …` : listed;
+/** The status lines of kcat start with "%". */
+async function detectToolOfLines(input: InputBytes, firstLine: string): Promise<ToolFormat | undefined> {
+  if (!firstLine.startsWith('% ')) return detectTool(firstLine);
+  let line = await input.peekLine();
+  while (line.bytes.toString('latin1', 0, 2) === '% ') line = await input.peekLine(line.end);
+  return detectTool(line.bytes.toString()) === 'kcat' ? 'kcat' : undefined;
 }

@@ -1,84 +1,106 @@
-/** Chooses the encoding of a message file that is not UTF-8, and converts a stream from a given encoding. */
-import { createDecoder, decodePieces } from '../../../base/decodeText.ts';
-import { guessEncoding } from '../../../base/detectEncoding.ts';
-import { encodingNames, type TextEncoding } from '../../../base/textEncoding.ts';
-import { truncateText } from '../../../formats/kafkaFile/syntax.ts';
-import { FileSyntaxError } from '../../../formats/messages/lineError.ts';
+/** Converts an input from a stated encoding to UTF-8, and rejects invalid text. It never guesses. */
+import { isUtf8 } from 'node:buffer';
+import { createDecoder } from '../../../base/decodeText.ts';
+import { findLocaleEncoding, getEncodingName, type TextEncoding } from '../../../base/textEncoding.ts';
+import { FileSyntaxError, type LineErrorCode } from '../../../formats/messages/lineError.ts';
 
-export interface EncodingCandidate {
+export interface TextReading {
   readonly encoding: TextEncoding;
-  /** A part of the input, as this encoding reads it. */
+  /** A part of the invalid line, as this encoding reads it. */
   readonly example: string;
 }
 
-/** The input is not valid in its encoding, or several encodings are likely. */
-export class TextEncodingError extends FileSyntaxError {}
+/** The input is not valid in its encoding. */
+export class TextEncodingError extends FileSyntaxError {
+  override code: LineErrorCode = 'invalidEncoding';
+  /** The invalid line, if no encoding was stated. */
+  #lineBytes: Buffer | undefined;
 
-export class UnclearEncodingError extends TextEncodingError {
-  readonly candidates: readonly EncodingCandidate[];
+  /** @param stated undefined if neither the user nor a byte order mark has stated an encoding */
+  static at(line: number, bytes: Buffer, stated: TextEncoding | undefined): TextEncodingError {
+    const error = isUtf8(bytes)
+      ? new TextEncodingError(line, 'This line has zero bytes, so it is not text in UTF-8.')
+      : new TextEncodingError(line, 'This is not valid {0}.', getEncodingName(stated ?? 'utf8'));
+    if (stated === undefined) error.#lineBytes = bytes;
+    return error;
+  }
 
-  constructor(line: number, candidates: readonly EncodingCandidate[]) {
-    const list = candidates.map(({ encoding, example }) => `${encodingNames[encoding]} ("${example}")`);
-    super(line, 'The encoding is not clear. Add --encoding with the right one: {0}.', list.join(', '));
-    this.candidates = candidates;
+  /**
+   * Returns the line in each usual encoding in which it is valid.
+   * @param locales the user's languages, whose encodings are first
+   */
+  listReadings(...locales: readonly string[]): readonly TextReading[] {
+    const bytes = this.#lineBytes;
+    if (bytes === undefined) return [];
+    const preferred = [...locales, Intl.DateTimeFormat().resolvedOptions().locale].map(findLocaleEncoding);
+    const encodings = bytes.includes(0) ? ['utf16le', 'utf16be'] : [...preferred, ...usualEncodings];
+    return [...new Set(encodings)].flatMap((encoding) => {
+      const example = encoding && readExample(bytes, encoding);
+      return encoding && example ? { encoding, example } : [];
+    });
   }
 }
 
-/**
- * Returns `utf8` for damaged UTF-8.
- * @throws {UnclearEncodingError} if the likely encodings give different texts
- */
-export function chooseEncoding(blocks: Iterable<Buffer>, line: number): TextEncoding {
-  const { encodings, evidence } = guessEncoding(blocks);
-  const readings = encodings.map((encoding) => ({
-    encoding,
-    phrases: [...decodePieces([evidence], encoding)].join('').split('\n'),
-  }));
-  const differing = readings[0]?.phrases.findIndex((phrase, index) =>
-    readings.some(({ phrases }) => phrases[index] !== phrase),
-  );
-  if (differing === undefined || differing < 0) return encodings[0];
-  throw new UnclearEncodingError(
-    line,
-    readings.map(({ encoding, phrases }) => ({
-      encoding,
-      example: truncateText(phrases[differing]?.trim() ?? ''),
-    })),
-  );
+const usualEncodings: readonly TextEncoding[] = ['windows1252', 'euckr', 'shiftjis', 'gbk', 'windows1251'];
+/** An example starts this many bytes before the first one that is not ASCII. */
+const contextBytes = 20;
+const maxExampleLength = 60;
+const maxExaminedBytes = 64 * 1024;
+
+/** Returns undefined if the line is invalid in the encoding, or has control characters in it. */
+function readExample(line: Buffer, encoding: TextEncoding): string | undefined {
+  const start = line.includes(0) ? 0 : Math.max(line.findIndex((byte) => byte >= 0x80) - contextBytes, 0);
+  const decoded = createDecoder(encoding).write(line.subarray(start, start + maxExaminedBytes));
+  const text = decoded.replace(/\s+/g, ' ').trim();
+  if (/[\p{Cc}\uFFFD]/u.test(text)) return undefined;
+  return `${start > 0 ? '…' : ''}${text.slice(0, maxExampleLength)}${text.length > maxExampleLength ? '…' : ''}`;
 }
 
 /**
- * Returns the number of the last line.
- * @throws {TextEncodingError} at the first character that the decoder has replaced
+ * Finds the first line that is not UTF-8. Lines can also end with a single CR.
+ * @returns its position, its bytes and the number of lines before it
  */
-export function checkDecoded(pieces: Iterable<string>, encoding: TextEncoding, firstLine: number): number {
-  let line = firstLine;
-  for (const piece of pieces) {
-    const invalidIndex = piece.indexOf('\uFFFD');
-    const valid = invalidIndex < 0 ? piece : piece.slice(0, invalidIndex);
-    for (let index = valid.indexOf('\n'); index >= 0; index = valid.indexOf('\n', index + 1)) line++;
-    if (invalidIndex >= 0) throw invalidTextError(line, encoding);
+export function findInvalidLine(block: Buffer, allowsZero = false) {
+  const isValid = (bytes: Buffer): boolean => isUtf8(bytes) && (allowsZero || !bytes.includes(0));
+  if (isValid(block)) return undefined;
+  let lineCount = 0;
+  for (const { 0: text, index: start } of block.toString('latin1').matchAll(/[^\r\n]*(?:\r\n?|\n|$)/g)) {
+    const bytes = block.subarray(start, start + text.length);
+    if (!isValid(bytes)) return { start, bytes, lineCount };
+    lineCount++;
   }
-  return line;
+  return undefined;
 }
 
-export function invalidTextError(line: number, encoding: TextEncoding): TextEncodingError {
-  return new TextEncodingError(line, 'This is not valid {0}.', encodingNames[encoding]);
-}
-
-/** @throws {TextEncodingError} */
+/**
+ * Removes a byte order mark.
+ * @throws {TextEncodingError} after it has yielded the text before the invalid byte
+ */
 export async function* convertToUtf8(
-  chunks: AsyncIterable<Buffer>,
+  chunks: AsyncIterable<Buffer> | Iterable<Buffer>,
   encoding: TextEncoding,
 ): AsyncGenerator<Buffer> {
-  if (encoding === 'utf8') return yield* chunks;
-  const decoder = createDecoder(encoding);
+  // The strict decoder does not report a position, and the other one cannot tell an error from a real U+FFFD.
+  const [decoder, strictDecoder] = [createDecoder(encoding), createDecoder(encoding, { fatal: true })];
   let line = 1;
-  const toBytes = (text: string): Buffer => {
-    // Unlike a legacy encoding, UTF-16 can contain the replacement character.
-    if (!encoding.startsWith('utf16')) line = checkDecoded([text], encoding, line);
-    return Buffer.from(text);
-  };
-  for await (const chunk of chunks) yield toBytes(decoder.write(chunk));
-  yield toBytes(decoder.end());
+  function* convert(text: string, validate: () => void): Generator<Buffer> {
+    let invalidIndex: number | undefined;
+    try {
+      validate();
+    } catch {
+      invalidIndex = Math.max(text.indexOf('\uFFFD'), 0);
+    }
+    const valid = text.slice(0, invalidIndex);
+    for (let index = valid.indexOf('\n'); index >= 0; index = valid.indexOf('\n', index + 1)) line++;
+    yield Buffer.from(valid);
+    if (invalidIndex !== undefined)
+      throw new TextEncodingError(line, 'This is not valid {0}.', getEncodingName(encoding));
+  }
+  let lastByte: number | undefined;
+  for await (const chunk of chunks) {
+    lastByte = chunk.at(-1) ?? lastByte;
+    yield* convert(decoder.write(chunk), () => strictDecoder.write(chunk));
+  }
+  // Tools such as `head` cut UTF-16 inside its line feed.
+  if (lastByte !== 0x0a) yield* convert(decoder.end() ?? '', () => strictDecoder.end());
 }

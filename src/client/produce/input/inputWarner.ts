@@ -2,6 +2,8 @@
  * Warns about the parts of an input that are changed or lost. Each kind of warning appears once. A field is
  * dropped only if the user has chosen the format, or if it belongs to another tool's export.
  */
+import { truncateText } from '../../../formats/kafkaFile/syntax.ts';
+import type { InputFormat } from '../../../formats/messages/input/inputFormat.ts';
 import { RawJson } from '../../../formats/messages/json/rawJson.ts';
 import {
   isAmbiguousField,
@@ -10,15 +12,16 @@ import {
 } from '../../../formats/messages/jsonLines/jsonLine.ts';
 import type { ParsedMessage } from '../../../formats/messages/jsonLines/readJsonLine.ts';
 import { describeMessageUtcDate } from '../../../formats/messages/jsonLines/utcDateNote.ts';
+import { LineError } from '../../../formats/messages/lineError.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';
-import { AmbiguousFieldsError, formatFields, type LayoutOptions } from './chooseLayout.ts';
+import type { LayoutOptions } from './chooseLayout.ts';
 
 /** Limits the warnings for a file that has new field names in every line. */
 const maxIgnoredFields = 20;
+const maxListedFields = 5;
 
 type WarningKind =
   | 'json'
-  | 'encoding'
   | 'edited'
   | 'rounded'
   | 'unchecked'
@@ -31,6 +34,7 @@ export class InputWarner {
   readonly #hasOverrides: boolean;
   readonly #warnings = new Set<WarningKind>();
   readonly #ignoredFields = new Set<string>();
+  #isFirst = true;
   /** True for another tool's export, whose other fields only describe the message. */
   isToolExport = false;
 
@@ -76,6 +80,16 @@ export class InputWarner {
   }
 
   #checkFields({ unknownFields, members }: ParsedMessage, line: number): void {
+    if (
+      this.#isFirst &&
+      this.#options.format === undefined &&
+      !this.isToolExport &&
+      members instanceof RawJson
+    ) {
+      const ambiguous = listAmbiguousFields(members.entries.map(({ name }) => name));
+      if (ambiguous.length > 0) throw new AmbiguousFieldsError(line, ambiguous, 'json');
+    }
+    this.#isFirst = false;
     let names = unknownFields;
     if (members instanceof RawJson)
       for (const { name } of members.entries)
@@ -99,4 +113,34 @@ export class InputWarner {
     this.#warnings.add(kind);
     this.#options.onWarning(text);
   }
+}
+
+/** An item or a table can be a message as well as a row of data. */
+export class AmbiguousFieldsError extends LineError {
+  /** @param format the format that reads the input as messages */
+  constructor(line: number, names: readonly string[], format: InputFormat) {
+    super(
+      line,
+      'This can be a message or a row of data, because it has these fields: {0}.',
+      formatFields(names),
+    );
+    this.withRemedies(
+      'ambiguousInput',
+      { option: 'format', value: 'values', goal: 'To send it whole, {0}.' },
+      { option: 'format', value: format, goal: 'To send only "value" as the value, {0}.' },
+    );
+  }
+}
+
+export function listAmbiguousFields(names: readonly string[]): readonly string[] {
+  const fields = new Set(names);
+  return names.filter((name) => isAmbiguousField(name, fields));
+}
+
+export function formatFields(names: readonly string[]): string {
+  const listed = names
+    .slice(0, maxListedFields)
+    .map((name) => truncateText(name))
+    .join(', ');
+  return names.length > maxListedFields ? `${listed}, …` : listed;
 }

@@ -1,5 +1,4 @@
 /** Splits a stream into lines. It works on blocks of bytes, because a value does not have to be text. */
-import { trimPartialCharacter } from '../../../formats/messages/bytes.ts';
 import { LineError } from '../../../formats/messages/lineError.ts';
 
 const lineFeed = 0x0a;
@@ -10,16 +9,13 @@ export const maxBufferedMb = 256;
 /**
  * Yields blocks of complete lines. Only the last block may lack a line ending.
  * @param getLine returns the number of the line that is being read
- * @param getCutBytes returns the size above which a line is cut, between two UTF-8 characters
  * @throws {LineError} if a line is too long
  */
 export async function* readLineBlocks(
   stream: AsyncIterable<Buffer>,
   getLine: () => number,
-  getCutBytes: () => number = () => Number.POSITIVE_INFINITY,
 ): AsyncGenerator<Buffer> {
   let pending: Buffer[] = [];
-  let pendingBytes = 0;
   let lineBytes = 0;
   for await (const chunk of stream) {
     const end = chunk.lastIndexOf(lineFeed) + 1;
@@ -27,10 +23,9 @@ export async function* readLineBlocks(
       yield pending.length === 0
         ? chunk.subarray(0, end)
         : Buffer.concat([...pending, chunk.subarray(0, end)]);
-      [pending, pendingBytes, lineBytes] = [[], 0, 0];
+      [pending, lineBytes] = [[], 0];
     }
     if (end < chunk.length) pending.push(chunk.subarray(end));
-    pendingBytes += chunk.length - end;
     lineBytes += chunk.length - end;
     if (lineBytes > maxBufferedMb * 2 ** 20)
       throw new LineError(
@@ -38,20 +33,8 @@ export async function* readLineBlocks(
         'The line is longer than {0} MiB. Write one message per line.',
         maxBufferedMb,
       );
-    if (pendingBytes > getCutBytes()) {
-      pendingBytes = 0;
-      yield takeWholeCharacters(pending);
-    }
   }
   if (pending.length > 0) yield Buffer.concat(pending);
-}
-
-/** Removes the bytes from `chunks` and returns them, except for an incomplete last character. */
-function takeWholeCharacters(chunks: Buffer[]): Buffer {
-  const bytes = Buffer.concat(chunks.splice(0));
-  const { length } = trimPartialCharacter(bytes);
-  if (length < bytes.length) chunks.push(Buffer.from(bytes.subarray(length)));
-  return bytes.subarray(0, length);
 }
 
 /** Iterates over the lines of a block without an allocation per line. */

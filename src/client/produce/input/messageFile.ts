@@ -1,9 +1,8 @@
 /** Reads a file for the publish pipeline, and collects the facts that a preview shows. */
 import { setImmediate as turn } from 'node:timers/promises';
-import { asBuffer, trimPartialCharacter } from '../../../formats/messages/bytes.ts';
 import type { InputFormat } from '../../../formats/messages/input/inputFormat.ts';
-import { closeJsonArray } from '../../../formats/messages/input/largeJsonDocument.ts';
-import { FileSyntaxError, LineError } from '../../../formats/messages/lineError.ts';
+import { LineError } from '../../../formats/messages/lineError.ts';
+import type { Remedy } from '../../../formats/messages/remedy.ts';
 import { ChunkVerifier, FileChangedError } from './chunkVerifier.ts';
 import { type LineMessage, type MessageReaderOptions, readMessageBatches } from './messageReader.ts';
 
@@ -15,17 +14,16 @@ export interface FileContent {
 
 export type FileReading = Omit<MessageReaderOptions, 'onWarning' | 'onFormat'>;
 
-/** `readStart` stops at either limit, so that the time until a preview does not depend on the file's size. */
+/** `readStart` stops at either limit. A JSON document and a table of data are still checked whole. */
 const maxStartBytes = 512 * 1024;
-const minStartBytes = 1024;
 const maxStartMessages = 20_000;
-const byteOrderMark = /^(?:\uFEFF|\xEF\xBB\xBF)/;
 
 export class MessageFile {
   readonly #content: FileContent;
   readonly #reading: FileReading;
   readonly #verifier = new ChunkVerifier();
-  readonly warnings = new Set<string>();
+  /** The remedies of each warning. */
+  readonly warnings = new Map<string, readonly Remedy[] | undefined>();
   /** The detected or chosen format. */
   format: InputFormat | undefined;
   /** True if the file was read to its end. */
@@ -37,18 +35,13 @@ export class MessageFile {
     this.format = reading.format;
   }
 
-  /** @throws {LineError} at the first invalid line, or if the file has changed since an earlier pass */
-  async *read(): AsyncGenerator<readonly LineMessage[]> {
-    yield* this.#readBatches(this.#readChunks());
-    this.isComplete = true;
-  }
-
   /** Like `read`, but stops after the first messages of a large file. */
   async *readStart(): AsyncGenerator<readonly LineMessage[]> {
-    let messageCount = 0;
-    for await (const batch of this.#content.sizeBytes > maxStartBytes ? this.#readCut() : this.read()) {
-      if (batch.length > 0 && messageCount >= maxStartMessages) return;
+    let [messageCount, sizeBytes] = [0, 0];
+    for await (const batch of this.read()) {
+      if (batch.length > 0 && (messageCount >= maxStartMessages || sizeBytes >= maxStartBytes)) return;
       messageCount += batch.length;
+      for (const { value } of batch) sizeBytes += value?.length ?? 0;
       yield batch;
     }
   }
@@ -61,33 +54,18 @@ export class MessageFile {
     return messages;
   }
 
-  async *#readCut(): AsyncGenerator<readonly LineMessage[]> {
-    let hasMessages = false;
-    try {
-      for await (const batch of this.#readBatches(readStartBytes(this.#readChunks()))) {
-        // The start of a single message cannot be checked.
-        if (this.format === 'whole') break;
-        hasMessages ||= batch.length > 0;
-        yield batch;
-      }
-    } catch (error) {
-      // The cut may have caused the error. Otherwise, reading the whole file reports it.
-      if (!(error instanceof FileSyntaxError) && this.format !== 'whole') throw error;
-    }
-    if (!hasMessages) yield* this.read();
-  }
-
-  async *#readBatches(chunks: AsyncIterable<Buffer>): AsyncGenerator<readonly LineMessage[]> {
+  /** @throws {LineError} at the first invalid line, or if the file has changed since an earlier pass */
+  async *read(): AsyncGenerator<readonly LineMessage[]> {
     const options: MessageReaderOptions = {
       ...this.#reading,
-      onWarning: (text) => this.warnings.add(text),
+      onWarning: (text, remedies) => this.warnings.set(text, remedies),
       onFormat: (format) => {
         this.format = format;
       },
     };
     let lastLine = 0;
     try {
-      for await (const batch of readMessageBatches(chunks, options)) {
+      for await (const batch of readMessageBatches(this.#verifier.read(this.#content.read()), options)) {
         lastLine = batch.at(-1)?.line ?? lastLine;
         yield batch;
         await turn();
@@ -99,28 +77,6 @@ export class MessageFile {
         'The file has changed since Eddy checked it. Publish the unsent messages again.',
       );
     }
+    this.isComplete = true;
   }
-
-  #readChunks(): AsyncGenerator<Buffer> {
-    return this.#verifier.read(this.#content.read());
-  }
-}
-
-/** Cuts after an array item or a line if possible. */
-async function* readStartBytes(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
-  let bytes = Buffer.alloc(0);
-  for await (const chunk of chunks) {
-    bytes = Buffer.concat([bytes, chunk]);
-    if (bytes.length >= maxStartBytes) break;
-  }
-  // Latin-1 retains the bytes of every encoding in which the brackets and quotes are ASCII.
-  const encoding = bytes[0] === 0xff ? 'utf16le' : 'latin1';
-  const array = closeJsonArray(bytes.toString(encoding).replace(byteOrderMark, ''));
-  if (array !== undefined) return yield Buffer.from(array, encoding === 'latin1' ? encoding : 'utf8');
-  const lineEnd = bytes.lastIndexOf('\n') + 1;
-  // In UTF-16 LE, a zero byte completes the line feed.
-  const end = lineEnd % 2 === 1 && bytes[lineEnd] === 0 ? lineEnd + 1 : lineEnd;
-  // A few short lines before a long one do not show the format, so the caller reads the whole file.
-  if (end > 0 && end < minStartBytes) return;
-  yield end > 0 ? bytes.subarray(0, end) : asBuffer(trimPartialCharacter(bytes));
 }

@@ -6,23 +6,22 @@
 import { isUtf8 } from 'node:buffer';
 import type { TextEncoding } from '../../../base/textEncoding.ts';
 import { decodeLosslessText } from '../../../formats/messages/bytes.ts';
-import { listUnknownColumns, readCsvMessages } from '../../../formats/messages/csv/csvRow.ts';
-import type { CsvTable } from '../../../formats/messages/csv/csvText.ts';
-import { inferTypes, type RowType, type TypedTable } from '../../../formats/messages/csv/csvTypes.ts';
+import type { RowType } from '../../../formats/messages/csv/csvTypes.ts';
 import { ConsoleLineReader } from '../../../formats/messages/input/consoleLineReader.ts';
-import { formatOfName, layoutFormats } from '../../../formats/messages/input/fileLayout.ts';
-import { KeyFieldError } from '../../../formats/messages/input/findKeyField.ts';
 import {
+  formatOfName,
   type InputFormat,
   isToolFormat,
   type ToolFormat,
   toolNames,
 } from '../../../formats/messages/input/inputFormat.ts';
 import { type MessageOverrides, splitsLines } from '../../../formats/messages/input/messageOverrides.ts';
+import { openJsonDocument } from '../../../formats/messages/input/openJsonDocument.ts';
 import { readToolMessage } from '../../../formats/messages/input/tools/readToolMessage.ts';
+import { detectTool } from '../../../formats/messages/input/tools/toolLayouts.ts';
 import { findJsonError, type JsonItem } from '../../../formats/messages/json/jsonDocument.ts';
 import { isJsonBytes } from '../../../formats/messages/json/jsonScanner.ts';
-import { isDroppedField } from '../../../formats/messages/jsonLines/jsonLine.ts';
+import { isMessageLine } from '../../../formats/messages/jsonLines/jsonLine.ts';
 import {
   type MessageParseResult,
   type ParsedMessage,
@@ -32,17 +31,16 @@ import {
 } from '../../../formats/messages/jsonLines/readJsonLine.ts';
 import { FileSyntaxError, LineError } from '../../../formats/messages/lineError.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';
-import type { LargeText } from '../../../formats/messages/textWindow.ts';
 import { ExportedSchemas, type SchemaTarget } from '../encoding/exportedSchemas.ts';
 import { OverridingEncoder } from '../encoding/overridingEncoder.ts';
 import { encodeMessage, encodeValue, type PayloadEncoders } from '../encoding/payloadEncoders.ts';
-import { chooseLayout, chooseTable, detectItemFormat, type LayoutOptions } from './chooseLayout.ts';
-import { InputText, notTextError } from './inputText.ts';
+import { chooseLayout, type LayoutOptions } from './chooseLayout.ts';
+import { InputText } from './inputText.ts';
 import { InputWarner } from './inputWarner.ts';
+import { linesRemedy } from './isOneValue.ts';
 import { LineCursor } from './lineBlocks.ts';
-import { openDocument } from './openDocument.ts';
-import { readRowValues } from './readRowValues.ts';
-import { toRowType } from './rowTypes.ts';
+import { readTable } from './readTable.ts';
+import { ValueChecker } from './valueChecker.ts';
 
 export interface LineMessage extends MessageToSend {
   /** The first line of the message, starting at 1. */
@@ -54,10 +52,10 @@ export interface LineMessage extends MessageToSend {
 }
 
 /** A line that needs the registry is a promise, which must settle before the next line is read. */
-type PendingMessage = LineMessage | Promise<LineMessage>;
+export type PendingMessage = LineMessage | Promise<LineMessage>;
 
 export interface MessageReaderOptions extends LayoutOptions {
-  /** If set, the whole input is converted from this encoding to UTF-8, also plain lines. */
+  /** If set, the whole input is converted from it to UTF-8, unless a byte order mark states another one. */
   readonly encoding?: TextEncoding | undefined;
   /** If set, the types and schema IDs of an export are compared with the target's registry. */
   readonly schemaTarget?: SchemaTarget | undefined;
@@ -96,6 +94,8 @@ export async function* readMessageBatches(
     }
   } catch (error) {
     if (error instanceof LineError) yield batch;
+    const mayBeText = error instanceof FileSyntaxError && error.code === 'invalidSyntax';
+    if (mayBeText && options.format === undefined) error.withRemedies(error.code, linesRemedy);
     throw error;
   }
 }
@@ -107,9 +107,11 @@ class MessageReader {
   readonly #overriding: OverridingEncoder | undefined;
   readonly #exportedSchemas: ExportedSchemas | undefined;
   readonly #warner: InputWarner;
+  /** Undefined if the user has chosen the format. */
+  readonly #checker: ValueChecker | undefined;
 
   constructor(chunks: AsyncIterable<Buffer>, options: MessageReaderOptions) {
-    const { fileName, l10n, onWarning, encoders, overrides = {} } = options;
+    const { l10n, onWarning, encoders, overrides = {} } = options;
     this.#options = options;
     const warnAboutLine = (line: number, text: string): void =>
       onWarning(l10n.t('Line {0}: {1}', line, text));
@@ -118,35 +120,36 @@ class MessageReader {
     const hasOverrides = Object.values(overrides).some((value) => value !== undefined);
     this.#overriding = hasOverrides ? new OverridingEncoder(overrides, encoders) : undefined;
     this.#warner = new InputWarner(options, hasOverrides);
-    this.#input = new InputText(chunks, {
-      isStream: fileName === undefined,
-      encoding: options.encoding,
-      onGuess: (name) =>
-        onWarning(l10n.t('The input was read as {0}. If characters look wrong, add --encoding.', name)),
-    });
+    this.#checker = options.format === undefined ? new ValueChecker(options) : undefined;
+    this.#input = new InputText(chunks);
   }
 
   /** Yields the messages of each block. Each result must be consumed before the next one is requested. */
   async *read(): AsyncGenerator<Iterable<PendingMessage>> {
     const input = this.#input;
-    const { overrides = {}, format, onFormat } = this.#options;
+    const { overrides = {}, format, encoding, onFormat } = this.#options;
     try {
-      if (splitsLines(overrides)) return yield* this.#readConsoleLines(overrides);
-      if (format === 'whole') return yield await this.#readWhole();
-      const sample = await input.readSample(format !== 'text');
-      const layout = chooseLayout(input.head, sample, this.#options);
+      // A byte order mark does not apply to data that is sent unchanged.
+      const isBinary = format === undefined && formatOfName(this.#options.fileName ?? '') === 'binary';
+      const keepsBytes = format === 'whole' || ((format === 'text' || isBinary) && !splitsLines(overrides));
+      await input.open(encoding, keepsBytes);
+      const layout = format === 'whole' ? format : await chooseLayout(input.bytes, this.#options);
+      if (layout === 'document') return yield* this.#readDocument();
+      if (layout === 'consoleLines') return yield* this.#readConsoleLines(overrides);
+      onFormat?.(format === 'csv-messages' ? format : layout);
       if (layout === 'whole') return yield await this.#readWhole();
-      if (layout === 'json') return yield* this.#readDocument(yield* input.readAll());
-      if (isToolFormat(layout)) {
-        onFormat?.(layout);
-        for await (const block of input.readUtf8(layout === 'kcat')) yield this.#readToolLines(block, layout);
-        return;
+      if (layout === 'csv') {
+        const toMessage = this.#toMessage.bind(this);
+        const toValueMessage = this.#toValueMessage.bind(this);
+        return yield* readTable(input, this.#options, { toMessage, toValueMessage });
       }
-      onFormat?.(format === 'csv-messages' ? format : layoutFormats[layout]);
-      if (layout === 'csv') return yield* this.#readCsv(yield* input.readAll());
-      const isRaw = format === 'text' || (layout === 'text' && !input.isUtf16);
-      for await (const block of isRaw ? input.readBytes() : input.readUtf8()) {
-        yield layout === 'messageLines' ? this.#readMessageLines(block) : this.#readValues(block, layout);
+      // A log can mix JSON and any other text.
+      const allowsZero = layout === 'values' && !this.#hasJsonName();
+      const isRaw = layout === 'text' || layout === 'kcat';
+      for await (const block of isRaw ? input.readBytes() : input.readUtf8({ allowsZero })) {
+        if (layout === 'json') yield this.#readMessageLines(block);
+        else
+          yield isToolFormat(layout) ? this.#readToolLines(block, layout) : this.#readValues(block, layout);
       }
     } finally {
       await input.close();
@@ -154,7 +157,6 @@ class MessageReader {
   }
 
   async #readWhole(): Promise<readonly LineMessage[]> {
-    this.#options.onFormat?.('whole');
     const value = await this.#input.readWhole();
     if (value.length === 0) return [];
     const { encoders, format, overrides = {} } = this.#options;
@@ -195,16 +197,36 @@ class MessageReader {
   *#readMessageLines(block: Buffer): Generator<PendingMessage> {
     for (const cursor = new LineCursor(block); cursor.next(); ) {
       const line = this.#input.line++;
-      if (!cursor.isBlank()) yield this.#toMessage(readJsonLine(block, cursor.start, cursor.end), line);
+      if (cursor.isBlank()) continue;
+      const parsed = readJsonLine(block, cursor.start, cursor.end);
+      if (!this.#mayBeOfTool(parsed)) yield this.#toMessage(parsed, line);
+      else
+        yield this.#readOtherMessage(parsed, {
+          line,
+          json: block.toString('utf8', cursor.start, cursor.end),
+        });
     }
+  }
+
+  /** A tool's message with only a key and a value looks like Eddy's, so a later one can reveal the tool. */
+  #mayBeOfTool(parsed: MessageParseResult): boolean {
+    return ('parseError' in parsed || parsed.unknownFields.length > 0) && this.#options.format === undefined;
+  }
+
+  #readOtherMessage(parsed: MessageParseResult, { line, json }: JsonItem): PendingMessage {
+    const tool = this.#mayBeOfTool(parsed) ? detectTool(json) : undefined;
+    return tool === undefined
+      ? this.#toMessage(parsed, line)
+      : this.#readToolMessage(Buffer.from(json), tool, line);
   }
 
   async *#readConsoleLines(overrides: MessageOverrides): AsyncGenerator<Iterable<LineMessage>> {
     const input = this.#input;
     const { format, encoders, l10n, onWarning, onFormat } = this.#options;
-    if ((await input.readSample()) === undefined && format !== 'text') throw notTextError();
     onFormat?.('text');
-    const reader = new ConsoleLineReader(overrides, (template, line) => onWarning(l10n.t(template, line)));
+    const reader = new ConsoleLineReader(overrides, (template, line, remedies) =>
+      onWarning(l10n.t(template, line), remedies),
+    );
     const encoder = new OverridingEncoder(overrides, encoders);
     function* readBlock(block: Buffer): Generator<LineMessage> {
       for (const cursor = new LineCursor(block); cursor.next(); ) {
@@ -212,21 +234,25 @@ class MessageReader {
         if (bytes.length > 0) yield withLine(encoder.encodePlain(reader.read(bytes, line), line), line);
       }
     }
-    const isRaw = format === 'text' && !input.isUtf16;
-    for await (const block of isRaw ? input.readBytes() : input.readUtf8()) yield readBlock(block);
+    const blocks = format === 'text' ? input.readBytes() : input.readUtf8({ allowsZero: true });
+    for await (const block of blocks) yield readBlock(block);
   }
 
-  *#readValues(block: Buffer, layout: 'text' | 'valueLines'): Generator<LineMessage> {
+  *#readValues(block: Buffer, layout: 'text' | 'values'): Generator<LineMessage> {
     const { encoders = noEncoders, isValidated, overrides } = this.#options;
     const isUnchanged = encoders.size === 0 && this.#overriding === undefined;
-    const skipsBlank = layout === 'valueLines' || overrides?.keyField !== undefined;
-    const checksEncoding = layout === 'text' && this.#options.format === undefined && !isUtf8(block);
+    const skipsBlank = layout === 'values' || overrides?.keyField !== undefined;
+    const checker = this.#checker;
+    const checksBytes = layout === 'text' && !isUtf8(block);
+    const hasTabs = block.includes(0x09);
     for (const cursor = new LineCursor(block); cursor.next(); ) {
       const line = this.#input.line++;
       if (skipsBlank && cursor.isBlank()) continue;
       const value = block.subarray(cursor.start, cursor.end);
-      if (layout === 'valueLines' && !isValidated) this.#checkJson(value, line);
-      if (checksEncoding) this.#checkEncoding(value, line);
+      if (checker?.needsValues) checker.checkValue({ line, json: value.toString().trim() });
+      if (hasTabs) checker?.checkColumns(value, line);
+      if (checksBytes) checker?.checkBytes(value, line, encoders.has('value'));
+      if (layout === 'values' && !isValidated) this.#checkJson(value, line);
       if (isUnchanged) yield { line, value };
       else if (value.length > 0 || !encoders.has('value')) yield this.#toValueMessage(value, line);
     }
@@ -238,72 +264,42 @@ class MessageReader {
     return { line, value: encoders.size === 0 ? value : encodeValue(value, encoders, line) };
   }
 
-  #checkEncoding(value: Buffer, line: number): void {
-    const { encoders, l10n } = this.#options;
-    if (this.#warner.hasWarned('encoding') || encoders?.has('value') || isUtf8(value)) return;
-    const template =
-      'Line {0} is not UTF-8, and its bytes are sent unchanged. To convert text, add --encoding. Otherwise, add --format text, or --format whole for one message.';
-    this.#warner.warn('encoding', l10n.t(template, line));
+  #hasJsonName(): boolean {
+    const named = formatOfName(this.#options.fileName ?? '');
+    return named === 'json' || named === 'jsonl' || named === 'csv';
   }
 
   /** A file such as a log can mix JSON and other text, unless its name indicates JSON. */
   #checkJson(value: Buffer, line: number): void {
-    const { fileName = '', l10n } = this.#options;
+    const { l10n } = this.#options;
     if (this.#warner.hasWarned('json') || isJsonBytes(value)) return;
-    if (formatOfName(fileName) !== undefined)
+    if (this.#hasJsonName())
       throw new FileSyntaxError(line, 'This is not valid JSON: {0}', findJsonError(value.toString()) ?? '');
     this.#warner.warn('json', l10n.t('Line {0} is not valid JSON. It is sent as text.', line));
   }
 
   /** The first item decides whether the items are messages or values. */
-  *#readDocument(text: LargeText): Generator<Iterable<PendingMessage>> {
-    const { items, isArray } = yield* openDocument(text, (line) => this.#warnAboutStatus(line));
-    const format = this.#options.format ?? detectItemFormat(items, isArray, this.#options);
+  async *#readDocument(): AsyncGenerator<Iterable<PendingMessage>> {
+    const text = yield* this.#input.readAll();
+    const items = yield* openJsonDocument(text, (line) => this.#warnAboutStatus(line));
+    const [{ json } = { json: '' }] = items;
+    const format = this.#options.format ?? detectTool(json) ?? (isMessageLine(json) ? 'json' : 'values');
     this.#options.onFormat?.(format);
     yield this.#readItems(items, format);
   }
 
   *#readItems(items: Iterable<JsonItem>, format: InputFormat): Generator<PendingMessage> {
-    for (const { line, json } of items) {
-      if (format === 'json') yield this.#toMessage(readJsonText(json), line);
+    // The first two values are checked before either is sent.
+    for (const item of format === 'values' ? items : []) {
+      this.#checker?.checkValue(item);
+      if (!this.#checker?.needsValues) break;
+    }
+    for (const item of items) {
+      const { line, json } = item;
+      if (format === 'json') yield this.#readOtherMessage(readJsonText(json), item);
       else if (isToolFormat(format)) yield this.#readToolMessage(Buffer.from(json), format, line);
       else if (json.startsWith('"')) yield this.#toMessage(readJsonText(`{"value":${json}}`), line);
       else yield this.#toValueMessage(Buffer.from(json), line);
-    }
-  }
-
-  async *#readCsv(text: LargeText): AsyncGenerator<Iterable<PendingMessage>> {
-    const { encoders, findRowTypes, l10n, onWarning } = this.#options;
-    if (typeof text === 'string' && text.trim() === '') return;
-    const { table, hasMessages } = chooseTable(text, this.#options);
-    if (table.hasTitle)
-      onWarning(l10n.t('The text above the header in line {0} is ignored.', table.header.line));
-    if (hasMessages) return yield this.#readMessageRows(table);
-    const schema = encoders?.get('value')?.schema;
-    const typed = yield* inferTypes(table);
-    yield this.#readObjectRows(typed, schema === undefined ? await findRowTypes?.() : [toRowType(schema)]);
-  }
-
-  *#readObjectRows(table: TypedTable, types: readonly RowType[] = []): Generator<LineMessage> {
-    const { l10n, onWarning } = this.#options;
-    for (const { line, json } of readRowValues(table, types, l10n, onWarning))
-      yield this.#toValueMessage(Buffer.from(json), line);
-  }
-
-  *#readMessageRows(table: CsvTable): Generator<PendingMessage> {
-    const { l10n, onWarning } = this.#options;
-    const columns = new Set(table.names.map((name) => name.toLowerCase()));
-    const dropped = table.names.filter((name) => isDroppedField(name.toLowerCase(), columns));
-    const unknown = [...new Set([...listUnknownColumns(table), ...dropped])];
-    if (unknown.length > 0) onWarning(l10n.t('These columns are ignored: {0}.', unknown.join(', ')));
-    try {
-      for (const { line, parsed } of readCsvMessages(table)) yield this.#toMessage(parsed, line);
-    } catch (error) {
-      const keyField = this.#options.overrides?.keyField ?? '';
-      if (!(error instanceof KeyFieldError && table.names.includes(keyField))) throw error;
-      const template =
-        'The key field "{0}" is not inside the column "value". To send whole rows with the column "{0}" as the key, add --format values.';
-      throw new LineError(error.line, template, keyField);
     }
   }
 

@@ -11,7 +11,7 @@ import {
   type TypedTable,
 } from '../../../formats/messages/csv/csvTypes.ts';
 import type { JsonItem } from '../../../formats/messages/json/jsonDocument.ts';
-import { formatFields } from './chooseLayout.ts';
+import { formatFields } from './inputWarner.ts';
 
 const maxDescribedDoubts = 5;
 

@@ -4,8 +4,7 @@
  */
 import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
-import { decodeText } from '../../../base/decodeText.ts';
-import { encodingNames } from '../../../base/textEncoding.ts';
+import { decodeText, getFallbackEncoding } from '../../../base/decodeText.ts';
 import type { ImportNote } from '../../../services/savedClusters/import/clientProperties.ts';
 import {
   baseFileNames,
@@ -19,7 +18,6 @@ import {
   type PathKind,
 } from '../../../services/savedClusters/import/locateFiles.ts';
 import type { ConfigFile } from '../../../services/savedClusters/import/settings.ts';
-import { showFileMessage } from './showFileMessage.ts';
 
 export interface OpenedConfig {
   readonly file: ConfigFile;
@@ -59,19 +57,11 @@ export function uriWithPath(uri: vscode.Uri, path: string): vscode.Uri {
 /** @param extensionHint The file's format, such as `.yml`, if the file name has no such extension. */
 async function readFile(uri: vscode.Uri, extensionHint = ''): Promise<ConfigFile> {
   const name = `${basename(uri.fsPath)}${/ya?ml/i.test(extensionHint) ? extensionHint : ''}`;
+  const stated = vscode.workspace.getConfiguration('files', uri).get<string>('encoding');
   // Java reads .properties files as ISO 8859-1.
-  const fallbackEncoding = /\.ya?ml$/i.test(name) ? undefined : 'iso88591';
+  const fallbackEncoding = /\.ya?ml$/i.test(name) ? getFallbackEncoding(name, stated) : 'iso88591';
   const decoded = decodeText(await vscode.workspace.fs.readFile(uri), fallbackEncoding);
   if (decoded === undefined) throw new Error(vscode.l10n.t('It is not a text file.'));
-  if (decoded.isGuessed) {
-    const { encoding } = decoded;
-    const message = vscode.l10n.t(
-      '{0} is not valid UTF-8 and was read as {1}. If characters look wrong, save it as UTF-8 and import it again.',
-      name,
-      encodingNames[encoding],
-    );
-    void showFileMessage('warning', message, { uri, encoding });
-  }
   return { name, ...decoded };
 }
 

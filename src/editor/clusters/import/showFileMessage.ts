@@ -3,7 +3,6 @@
  * show the message in full.
  */
 import * as vscode from 'vscode';
-import type { TextEncoding } from '../../../base/textEncoding.ts';
 import { showTextDocument } from '../../common/openEditor.ts';
 import { showNotice } from '../../common/showNotice.ts';
 
@@ -11,19 +10,16 @@ export interface FileToOpen {
   readonly uri: vscode.Uri;
   /** One-based. */
   readonly line?: number;
-  /** Needed if VS Code would not detect the encoding. */
-  readonly encoding?: TextEncoding;
 }
 
 export async function showFileMessage(
   severity: 'error' | 'warning',
   message: string,
-  { uri, line = 1, encoding }: FileToOpen,
+  { uri, line = 1 }: FileToOpen,
 ): Promise<void> {
   const open = vscode.l10n.t('Open File');
   if ((await showNotice(severity, message, open)) !== open) return;
-  const options = encoding === undefined ? {} : { encoding };
-  const document = await vscode.workspace.openTextDocument(uri, options);
+  const document = await vscode.workspace.openTextDocument(uri);
   const start = new vscode.Position(line - 1, 0);
   await showTextDocument(document, { selection: new vscode.Range(start, start) });
 }

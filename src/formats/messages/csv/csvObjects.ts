@@ -1,9 +1,17 @@
 /** Converts CSV rows to JSON objects, for `-- @messages:` and for files without a `value` column. */
 import { type JsonNode, objectNode, printJson, stringNode } from '../../schema/exactJson.ts';
 import type { JsonItem } from '../json/jsonDocument.ts';
-import { LineError } from '../lineError.ts';
+import { FileSyntaxError, LineError } from '../lineError.ts';
 import type { LargeText } from '../textWindow.ts';
-import { type CsvCell, type CsvTable, countCells, findCsvTable } from './csvText.ts';
+import {
+  type CsvTable,
+  findCsvTable,
+  findSingleColumn,
+  readRows,
+  type TableOptions,
+  toDataTable,
+} from './csvTable.ts';
+import { type CsvCell, type CsvRow, countCells } from './csvText.ts';
 
 /** Returns undefined to omit the field. */
 export type CellReader = (cell: CsvCell, column: number, line: number) => JsonNode | undefined;
@@ -13,7 +21,7 @@ export function* readCsvObjects(
   table: CsvTable,
 ): Generator<{ readonly line: number; readonly data: JsonNode }> {
   const names = table.names.map(stringNode);
-  for (const row of table.rows()) {
+  for (const row of readRows(table)) {
     if (countCells(row) === 0) continue;
     const members = names.map((name, column) => ({
       name,
@@ -29,7 +37,7 @@ export function* readCsvObjects(
  */
 export function* printCsvObjects(table: CsvTable, readCell: CellReader): Generator<JsonItem> {
   const prefixes = table.names.map((name) => `${JSON.stringify(name)}:`);
-  for (const row of table.rows()) {
+  for (const row of readRows(table)) {
     if (countCells(row) === 0) continue;
     let members = '';
     for (let column = 0; column < prefixes.length; column++) {
@@ -43,41 +51,53 @@ export function* printCsvObjects(table: CsvTable, readCell: CellReader): Generat
 }
 
 /**
- * Finds a header with any names. Returns undefined if the first row seems to be data.
- * @param isCsv true if the file name or the user declares CSV, which allows a title or a single column
+ * Finds a header with any names. Returns undefined if the text has no rows.
  * @param allowsPeriods true if years, months and dates can be column names
- * @throws {LineError} if the header is valid only with `allowsPeriods`
+ * @throws {LineError} if the header seems to be data or a title
  */
 export function findObjectTable(
   text: LargeText,
-  isCsv: boolean,
-  allowsPeriods = false,
+  options: TableOptions,
+  allowsPeriods: boolean,
 ): CsvTable | undefined {
-  let table = findCsvTable(text, (names, hasTitle) => names.length > 1 && (isCsv || !hasTitle));
-  // A stray separator in the last row of a single column does not make that row the header.
-  if (table?.hasTitle && table.rows().next().done) table = undefined;
-  if (isCsv) table ??= findCsvTable(text);
-  if (table === undefined || !startsWithData(table)) return table;
-  if (!hasPeriodColumns(table)) return undefined;
+  const found = findCsvTable(text, options) ?? findSingleColumn(text, options);
+  if (found === undefined) return undefined;
+  const table = toDataTable(found);
+  const { line } = table.header;
+  const [next] = readRows(table);
+  if (table.names.length > found.names.length && next !== undefined && mayBeHeader(table, next)) {
+    const template =
+      'This line can be a title or the header. Name its last column, or add an empty line below it.';
+    throw new FileSyntaxError(line, template);
+  }
+  if (!startsWithData(found.names, next)) return table;
+  if (!hasPeriodColumns(found.names, next)) {
+    const template =
+      'A CSV file needs a first line that names its columns. A name cannot look like data, such as a number or an ID.';
+    throw new FileSyntaxError(line, template);
+  }
   if (allowsPeriods) return table;
-  throw new LineError(
-    table.header.line,
-    'This line has years or dates, so it may be data. If it names the columns, add --format values.',
-  );
+  const remedy = { option: 'format', value: 'values', goal: 'If it names the columns, {0}.' } as const;
+  const error = new LineError(line, 'This line has years or dates, so it may be data.');
+  throw error.withRemedies('ambiguousInput', remedy);
+}
+
+/** Returns true if the first row has only names, and the second has data. */
+function mayBeHeader(table: CsvTable, { cells }: CsvRow): boolean {
+  const [, second] = readRows(table);
+  const names = cells.slice(0, table.names.length).map(({ text }) => text.trim());
+  const hasData = second?.cells.some(({ text }) => looksLikeData(text.trim())) ?? false;
+  return hasData && names.every((name) => name !== '' && !looksLikeData(name));
 }
 
 /** A year, or a month or a date that starts or ends with its year. */
 const period = /^(?:\d\d?[-./]){0,2}(?:19|20)\d\d(?:[-./]\d\d?){0,2}$/;
 
 /** Returns true if only periods look like data in the header, and other values are below them. */
-function hasPeriodColumns(table: CsvTable): boolean {
-  const otherNames = table.names.map((name) => (period.test(name) ? '' : name));
-  if (startsWithData({ ...table, names: otherNames })) return false;
-  const [next] = table.rows();
-  if (next === undefined) return false;
-  return next.cells.some(
-    ({ text }, column) => period.test(table.names[column] ?? '') && !period.test(text.trim()),
-  );
+function hasPeriodColumns(names: readonly string[], next: CsvRow | undefined): boolean {
+  const otherNames = names.map((name) => (period.test(name) ? '' : name));
+  if (next === undefined || startsWithData(otherNames, next)) return false;
+  return next.cells.some(({ text }, column) => period.test(names[column] ?? '') && !period.test(text.trim()));
 }
 
 const dataPatterns = Object.values({
@@ -89,11 +109,14 @@ const dataPatterns = Object.values({
   url: /^https?:\/\//,
 });
 
-function startsWithData({ names, rows }: CsvTable): boolean {
-  if (names.some((name) => dataPatterns.some((pattern) => pattern.test(name)))) return true;
+function looksLikeData(text: string): boolean {
+  return dataPatterns.some((pattern) => pattern.test(text));
+}
+
+function startsWithData(names: readonly string[], next: CsvRow | undefined): boolean {
+  if (names.some(looksLikeData)) return true;
   // IDs such as order-1 and order-2 differ only in their numbers.
   const maskNumbers = (text = ''): string => text.trim().replace(/\d+/g, '0');
-  const [next] = rows();
   return names.some(
     (name, column) => /\d/.test(name) && maskNumbers(name) === maskNumbers(next?.cells[column]?.text),
   );

@@ -23,7 +23,15 @@ import {
 import { FileSyntaxError } from '../lineError.ts';
 import type { RecordHeader, StoredRecord } from '../message.ts';
 import type { LargeText } from '../textWindow.ts';
-import { type CsvCell, type CsvTable, findCsvTable, isPadded } from './csvText.ts';
+import {
+  type CsvTable,
+  findCsvTable,
+  findSingleColumn,
+  isPadded,
+  readRows,
+  type TableOptions,
+} from './csvTable.ts';
+import { type CsvCell, emptyCell } from './csvText.ts';
 
 export const csvHeader = 'timestamp,partition,offset,key,value,headers,size';
 export const decodedCsvHeader = `${csvHeader},exactKey,exactValue`;
@@ -119,10 +127,12 @@ const knownColumns: ReadonlySet<string> = new Set(
  * Finds the header, which has a `value` column. Below a title, a second known column is required, because the
  * line could otherwise be data in a file without a header.
  */
-export function findMessageTable(text: LargeText): CsvTable | undefined {
-  return findCsvTable(text, (names, hasTitle) => {
+export function findMessageTable(text: LargeText, options: TableOptions): CsvTable | undefined {
+  const column = findSingleColumn(text, options);
+  if (column?.names.join().toLowerCase() === 'value') return { ...column, lacksSeparator: false };
+  return findCsvTable(text, options, (names, hasTitle) => {
     const known = names.map((name) => name.toLowerCase()).filter((name) => knownColumns.has(name));
-    return known.includes('value') && (!hasTitle || known.length > 1 || names.length === 1);
+    return known.includes('value') && (!hasTitle || known.length > 1);
   });
 }
 
@@ -158,7 +168,10 @@ export function* readCsvMessages(table: CsvTable): Generator<CsvMessage> {
   const [key, value, headers] = [column('key'), column('value'), column('headers')];
   const transaction = column('transaction');
   const [exactKey, exactValue] = [column('exactkey'), column('exactvalue')];
-  for (const { line, cells } of table.rows(names.map((name) => (knownColumns.has(name) ? name : '')))) {
+  for (const { line, cells } of readRows(
+    table,
+    names.map((name) => (knownColumns.has(name) ? name : '')),
+  )) {
     if (names.length > 1 && table.names.every((name, index) => cells[index]?.text.trim() === name))
       throw new FileSyntaxError(line, 'This row repeats the header line. Remove it.');
     const row: MessageRow = {
@@ -181,8 +194,6 @@ export function* readCsvMessages(table: CsvTable): Generator<CsvMessage> {
     yield { line, parsed: isText ? readTextRow(row) : readJsonText(toMessageJson(row)) };
   }
 }
-
-const emptyCell: CsvCell = { text: '', isQuoted: false };
 
 interface MessageRow
   extends Pick<TextFields, 'partition' | 'offset' | 'timestamp' | 'transaction'>,

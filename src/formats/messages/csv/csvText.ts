@@ -1,7 +1,4 @@
-/**
- * Parses CSV as spreadsheets write it. Cells are separated by commas, semicolons, tabs or vertical bars, and
- * quoted cells can contain line breaks and doubled quotes. Excel's `sep=;` line and empty rows are skipped.
- */
+/** Parses CSV as spreadsheets write it. Quoted cells can contain line breaks and doubled quotes. */
 import { FileSyntaxError, LineError } from '../lineError.ts';
 import { type LargeText, maxItemLength, maxItemMb, TextWindow } from '../textWindow.ts';
 
@@ -20,81 +17,47 @@ export interface CsvRow {
   readonly isBroken: boolean;
 }
 
-export interface CsvTable {
-  readonly header: CsvRow;
-  readonly separator: string;
-  /** The trimmed column names. Unnamed columns at the end are omitted. */
-  readonly names: readonly string[];
-  /** True if there is text above the header. */
-  readonly hasTitle: boolean;
-  /**
-   * Yields the rows below the header lazily.
-   * @param usedNames the name of each column as the caller uses it, or '' if it is ignored
-   * @throws {FileSyntaxError} at an invalid row, or if a used name occurs twice
-   */
-  rows(usedNames?: readonly string[]): Generator<CsvRow>;
-}
+export const emptyCell: CsvCell = { text: '', isQuoted: false };
 
-/** The maximum number of lines that are searched for the header, not counting empty lines. */
-const maxHeaderCandidates = 20;
 /** Bounds the memory for a file that is one long line. */
 const maxColumns = 1_000_000;
 /** Each concatenation takes about 50 bytes of heap, so longer cells are unquoted in a buffer. */
 const maxConcatenatedLength = 64 * 1024;
 
-/**
- * Finds the first line that `isHeader` accepts, and detects the separator from it. Line endings must be LF or
- * CRLF, as `decodeText` returns them.
- */
-export function findCsvTable(
-  source: LargeText,
-  isHeader: (names: readonly string[], hasTitle: boolean) => boolean = () => true,
-): CsvTable | undefined {
-  const { text } = new TextWindow(source);
-  const declared = /^"?sep=([^\r\n])"?[,;\t]*\r?\n/i.exec(text);
-  let [line, titleLines] = [0, 0];
-  for (const { 0: lineText, index } of text.matchAll(/[^\n]*\n?/g)) {
-    line += 1;
-    if ((line === 1 && declared !== null) || !/[^\s,;"]/.test(lineText)) continue;
-    const first = /^(?: *"(?:[^"]|"")*" *|[^,;\t"\r\n]*)([,;\t])/.exec(text.slice(index, index + 4096))?.[1];
-    for (const separator of new Set([declared?.[1] ?? first ?? ',', '|'])) {
-      const parseRows = (): Generator<CsvRow> => parseCsvRows(source, separator, index, line);
-      const [header] = parseRows();
-      const names = header?.cells.slice(0, countCells(header)).map((cell) => cell.text.trim()) ?? [];
-      const hasTitle = titleLines > 0;
-      if (header !== undefined && isHeader(names, hasTitle))
-        return {
-          header,
-          separator,
-          names,
-          hasTitle,
-          rows: (usedNames = names) => validateRows(parseRows(), usedNames),
-        };
-    }
-    if (++titleLines === maxHeaderCandidates) break;
+/** A stream parses a longer open row again only when it has doubled, so that parsing takes linear time. */
+const maxReparsedLength = 2 ** 20;
+
+/** Parses the rows of a stream as they arrive. */
+export class CsvRowStream {
+  readonly #separator: string;
+  #rest: OpenRow = { text: '', line: 1 };
+  #parsedLength = 0;
+
+  constructor(separator: string) {
+    this.#separator = separator;
   }
-  return undefined;
+
+  /** @param lines whole lines, or undefined at the end of the stream */
+  *parse(lines: string | undefined): Generator<CsvRow> {
+    const { line } = this.#rest;
+    const text = this.#rest.text + (lines ?? '');
+    this.#rest = { text, line };
+    const isOpen = lines !== undefined;
+    if (isOpen && this.#parsedLength > maxReparsedLength && text.length < 2 * this.#parsedLength) return;
+    this.#rest = yield* parseCsvRows(text, this.#separator, line, isOpen);
+    this.#parsedLength = this.#rest.text.length;
+  }
 }
 
-/** Gives a name such as `column1` to each column that has data and no name, so that the data is not lost. */
-export function nameColumns(table: CsvTable): CsvTable {
-  const unnamed = new Set(table.names.flatMap((name, column) => (name === '' ? [column] : [])));
-  if (unnamed.size === 0) return table;
-  const names = [...table.names];
-  for (const { cells } of table.rows()) {
-    for (const column of unnamed) {
-      if (cells[column]?.text.trim() === '') continue;
-      names[column] = `column${column + 1}`;
-      unnamed.delete(column);
-    }
-    if (unnamed.size === 0) break;
-  }
-  return { ...table, names, rows: (usedNames = names) => table.rows(usedNames) };
+interface OpenRow {
+  readonly text: string;
+  readonly line: number;
 }
 
-/** Spaces around the column names indicate that the cells are padded too. */
-export function isPadded({ header }: CsvTable): boolean {
-  return header.cells.some((cell) => cell.isPadded || (!cell.isQuoted && /^ +\S|\S $/.test(cell.text)));
+/** Returns undefined unless the user's text is one character that can separate cells, or `\t`. */
+export function parseSeparator(text: string): string | undefined {
+  const separator = text === '\\t' ? '\t' : text;
+  return /^[^"\r\n]$/.test(separator) ? separator : undefined;
 }
 
 /** Returns the number of cells up to the last one that is not blank. */
@@ -102,43 +65,19 @@ export function countCells({ cells }: CsvRow): number {
   return cells.findLastIndex(({ text }) => text.trim() !== '') + 1;
 }
 
-/** @param rows the header, followed by the other rows */
-function* validateRows(rows: Iterable<CsvRow>, names: readonly string[]): Generator<CsvRow> {
-  let isHeader = true;
-  for (const row of rows) {
-    const { line, cells } = row;
-    if (cells.length > maxColumns)
-      throw new FileSyntaxError(
-        line,
-        'This row has more than {0} cells. Check the separators and line endings.',
-        maxColumns,
-      );
-    checkCellSizes(row);
-    const cellCount = countCells(row);
-    if (row.isBroken)
-      throw new FileSyntaxError(
-        line,
-        'A quoted cell is not closed correctly. Write a quote inside a cell as "".',
-      );
-    if (isHeader) {
-      const lastColumns = new Map(names.map((name, column) => [name, column]));
-      const duplicate = names.find((name, column) => name !== '' && lastColumns.get(name) !== column);
-      if (duplicate !== undefined)
-        throw new FileSyntaxError(line, 'Two columns are named "{0}". Rename one of them.', duplicate);
-      isHeader = false;
-    } else if (cellCount <= names.length && cells.length >= names.length) {
-      // A quoted cell is an explicit empty string.
-      if (cellCount > 0 || cells.some(({ isQuoted }) => isQuoted)) yield row;
-    } else if (cellCount > 0) {
-      const template = 'Cells in this row: {0}, in the header line: {1}. Check the separators and quotes.';
-      throw new FileSyntaxError(line, template, cells.length, names.length);
-    }
+/** @throws {LineError} if the row is too large, or has a broken quote */
+export function checkRow({ line, cells, isBroken }: CsvRow): void {
+  if (cells.length > maxColumns) {
+    const template = 'This row has more than {0} cells. Check the separators and line endings.';
+    throw new FileSyntaxError(line, template, maxColumns);
   }
-}
-
-function checkCellSizes({ line, cells }: CsvRow): void {
   const column = cells.findIndex(({ text }) => text.length > maxItemLength);
   if (column >= 0) throw oversizedCellError(line, column);
+  if (isBroken)
+    throw new FileSyntaxError(
+      line,
+      'A quoted cell is not closed correctly. Write a quote inside a cell as "".',
+    );
 }
 
 function oversizedCellError(line: number, column: number): LineError {
@@ -146,26 +85,31 @@ function oversizedCellError(line: number, column: number): LineError {
   return new LineError(line, template, column + 1, maxItemMb);
 }
 
-function* parseCsvRows(
+/**
+ * Line endings must be LF or CRLF.
+ * @param isOpen if true, more text follows, so an unfinished row is returned instead of yielded
+ */
+export function* parseCsvRows(
   source: LargeText,
   separator: string,
-  offset: number,
-  firstLine: number,
-): Generator<CsvRow> {
+  firstLine = 1,
+  isOpen = false,
+): Generator<CsvRow, OpenRow> {
   const window = new TextWindow(source);
   let line = firstLine;
-  let start = offset;
+  let start = 0;
   for (;;) {
     const { text } = window;
     const row = parseCsvRow(text, separator, start);
     const isCut = row.openColumn !== undefined || row.end > text.length;
-    if (isCut && window.extend(start)) {
+    if (isCut && (isOpen || window.extend(start))) {
       if (text.length - start > maxItemLength)
         throw oversizedCellError(line, row.openColumn ?? row.cells.length - 1);
+      if (isOpen) return { text: text.slice(start), line };
       start = 0;
       continue;
     }
-    if (start >= text.length) return;
+    if (start >= text.length) return { text: '', line };
     yield { line, cells: row.cells, isBroken: row.isBroken };
     // Only a quoted cell can contain a line break.
     line += row.cells.some(({ isQuoted }) => isQuoted) ? countLineFeeds(text, start, row.end) : 1;
@@ -201,7 +145,7 @@ function parseCsvRow(text: string, separator: string, start: number): ParsedRow 
       if (quotedEnd !== undefined) endIndex = findCellEnd(text, position, separator);
       cells.push({ text: text.slice(position, endIndex), isQuoted: false });
     }
-    // `validateRows` rejects a row that is cut here.
+    // `checkRow` rejects a row that is cut here.
     isLast = text[endIndex] !== separator || cells.length > maxColumns;
     position = endIndex + (text[endIndex] === '\r' ? 2 : 1);
   }
@@ -237,7 +181,7 @@ function unquoteCell(text: string, start: number, end: number): string {
 }
 
 function unquoteLongCell(content: string): string {
-  // An oversized cell is not copied, because `checkCellSizes` rejects it.
+  // An oversized cell is not copied, because `checkRow` rejects it.
   if (content.length > maxItemLength || !content.includes('"')) return content;
   const bytes = Buffer.from(content);
   let length = 0;

@@ -2,12 +2,20 @@
 import { findSimilarName } from '../../../base/findSimilarName.ts';
 import { type JsonNode, parseJson, stringNode, toJsonNode } from '../../schema/exactJson.ts';
 import type { SchemaField } from '../../schema/schema.ts';
+import { LineError } from '../lineError.ts';
 import type { PayloadSchema } from '../shape/declaredPayload.ts';
 import { findExpectedText } from '../shape/findExpectedText.ts';
 import { type CellDoubt, ColumnDoubts } from './columnDoubts.ts';
 import type { CellReader } from './csvObjects.ts';
-import { type CsvCell, type CsvTable, isPadded } from './csvText.ts';
-import { findCommaColumns, NumberNotation, toPointNotation } from './decimalCommas.ts';
+import { type CsvTable, isPadded, readRows } from './csvTable.ts';
+import type { CsvCell } from './csvText.ts';
+import {
+  findCommaColumns,
+  hasComma,
+  isAmbiguousNumber,
+  NumberNotation,
+  toPointNotation,
+} from './decimalCommas.ts';
 
 /** A schema, or a message type in the user's code. */
 export interface RowType {
@@ -80,6 +88,7 @@ export function selectCommaColumns(
  * Columns without a name are omitted.
  * @param onMismatch called for a cell that does not have its field's type. The cell stays text.
  * @param onDoubt called at most once for each column, before this function returns
+ * @throws {LineError} if a declared number is ambiguous. The reader can also throw it.
  */
 export function createTypedCellReader(
   table: TypedTable,
@@ -105,13 +114,19 @@ export function createTypedCellReader(
     const isNullable = declared === undefined || field?.type.split(' | ').includes('null');
     const allowsEmptyText = type === 'string' && !field?.symbols.length;
     const isInferred = field?.codeType !== undefined && Object.keys(field.codeType).length === 0;
+    const isDeclaredNumber = declared === 'number' && !isInferred && !hasCommas;
+    const grouped =
+      isDeclaredNumber && doubts[column]?.hasDecimalComma ? doubts[column].findThousands() : undefined;
+    if (grouped !== undefined) throw ambiguousNumberError(name, grouped);
     return (cell: CsvCell, line: number): JsonNode | undefined => {
       const text = type === 'string' ? getText(cell) : cell.text.trim();
       if (text === '') {
         if (allowsEmptyText && (!isNullable || (cell.isQuoted && !quotesAll))) return stringNode('');
         return isNullable ? toJsonNode(null) : undefined;
       }
-      const node = convertCell(hasCommas ? toPointNotation(text) : text, type);
+      if (isDeclaredNumber && isAmbiguousNumber(text)) throw ambiguousNumberError(name, { line, text });
+      const usesComma = hasCommas || (isDeclaredNumber && hasComma(text));
+      const node = convertCell(usesComma ? toPointNotation(text) : text, type);
       if (isInferred && !isMeantAsType(text, type)) return node ?? stringNode(text);
       if (node === undefined) onMismatch(line, name, { type: field?.type ?? type });
       else if (field?.codeType !== undefined && node.type === 'string') {
@@ -122,6 +137,12 @@ export function createTypedCellReader(
     };
   });
   return (cell, column, line) => readers[column]?.(cell, line);
+}
+
+function ambiguousNumberError(column: string, { line, text }: Omit<CellDoubt, 'kind'>): LineError {
+  const template = 'The number {0} in the column "{1}" is ambiguous. Write {2} or {3}.';
+  const decimal = `${text.replace(',', '.')}0`;
+  return new LineError(line, template, text, column, text.replace(/[.,]/, ''), decimal);
 }
 
 /**
@@ -149,7 +170,7 @@ const rowsPerStep = 2000;
 export interface TypedTable extends CsvTable {
   readonly types: readonly CellType[];
   readonly doubts: readonly ColumnDoubts[];
-  /** Undefined for a column that is not checked for decimal commas. */
+  /** Undefined for a column that is not checked for decimal commas. Only a table with semicolons has them. */
   readonly notations: readonly (NumberNotation | undefined)[];
   readonly quotesAll: boolean;
 }
@@ -167,10 +188,10 @@ export function* inferTypes(table: CsvTable): Generator<readonly never[], TypedT
     hasDecimals: false,
     hasExponents: false,
     doubts: new ColumnDoubts(),
-    notation: table.separator === ',' ? undefined : new NumberNotation(),
+    notation: table.separator === ';' ? new NumberNotation() : undefined,
   }));
   let quotesAll = table.header.cells.every(({ text, isQuoted }) => isQuoted || text === '');
-  for (const { line, cells } of table.rows()) {
+  for (const { line, cells } of readRows(table)) {
     if (++rowCount % rowsPerStep === 0) yield [];
     for (const [index, column] of columns.entries()) {
       const { text, isQuoted } = cells[index] as CsvCell;

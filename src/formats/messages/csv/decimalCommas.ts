@@ -1,4 +1,4 @@
-/** Detects and converts the CSV columns that write 1200.5 as 1.200,5. */
+/** Detects and converts the numbers of a CSV table that write 1200.5 as 1.200,5. */
 
 const commaNumber =
   /^-?(?:0|[1-9]\d{0,14}|[1-9]\d{0,2}(?:\.\d{3}){1,4})(?:,\d+)?(?:(?<=,\d+)e[+-]?\d{1,2}|e[+-]\d\d)?$/i;
@@ -40,4 +40,13 @@ export function findCommaColumns(notations: readonly (NumberNotation | undefined
 
 export function toPointNotation(text: string): string {
   return text.replaceAll('.', '').replace(',', '.');
+}
+
+/** Returns true for a number such as 12,000, whose comma can also separate thousands. */
+export function isAmbiguousNumber(text: string): boolean {
+  return /^-?[1-9]\d{0,2},\d{3}$/.test(text);
+}
+
+export function hasComma(text: string): boolean {
+  return text.includes(',') && commaNumber.test(text);
 }

@@ -5,7 +5,10 @@
 import { checkFirstValue } from '../json/jsonDocument.ts';
 import { LineError } from '../lineError.ts';
 import type { MessageToSend, RecordHeader } from '../message.ts';
+import type { Remedy } from '../remedy.ts';
 import type { MessageOverrides } from './messageOverrides.ts';
+
+type WarningListener = (template: string, line: number, remedies: readonly Remedy[]) => void;
 
 /** In the order of the console consumer. */
 const metadataPatterns = Object.entries({
@@ -18,8 +21,8 @@ const metadataPatterns = Object.entries({
 const noHeaders = 'NO_HEADERS';
 
 /** Returns true if a line starts with a column that only the console consumer prints. */
-export function isConsumerOutput(sample: string): boolean {
-  return /^(?:(?:CreateTime|LogAppendTime|Partition|Offset):\d+|NO_TIMESTAMP|NO_HEADERS)\t/m.test(sample);
+export function isConsumerOutput(line: string): boolean {
+  return /^(?:(?:CreateTime|LogAppendTime|Partition|Offset):\d+|NO_TIMESTAMP|NO_HEADERS)\t/.test(line);
 }
 
 /** The private methods work on Latin-1 strings, which have one character per byte and keep binary data. */
@@ -27,14 +30,14 @@ export class ConsoleLineReader {
   readonly #overrides: MessageOverrides;
   readonly #separator: string;
   readonly #nullMarker: string | undefined;
-  readonly #onWarning: (template: string, line: number) => void;
+  readonly #onWarning: WarningListener;
   readonly #warnings = new Set<string>();
   #headersDelimiter: string | undefined;
   /** Set by the first line with metadata, because the consumer prints the same columns in every line. */
   #hasKeyColumn: boolean | undefined;
 
   /** @param onWarning called once for each English template, whose placeholder is the line */
-  constructor(overrides: MessageOverrides, onWarning: (template: string, line: number) => void) {
+  constructor(overrides: MessageOverrides, onWarning: WarningListener) {
     const { keySeparator = '\t', nullMarker } = overrides;
     this.#overrides = overrides;
     this.#separator = Buffer.from(keySeparator.replaceAll('\\t', '\t')).toString('latin1');
@@ -50,17 +53,20 @@ export class ConsoleLineReader {
     let headers: readonly RecordHeader[] = [];
     if (parsesHeaders) [headers, rest] = this.#readHeaders(rest, line);
     else if (rest.startsWith(noHeaders) || this.#seemsToHaveHeaders(rest))
-      this.#warn('Line {0} seems to start with headers. To read them, add --parse-headers.', line);
+      this.#warn('Line {0} seems to start with headers.', line, {
+        option: 'parse-headers',
+        goal: 'To read them, {0}.',
+      });
     if (keySeparator === undefined || (hasMetadata && !this.#detectKeyColumn(rest, line)))
       return { timestamp, partition, headers, value: this.#toBytes(rest, line) };
     const parts = splitOnce(rest, this.#separator);
     if (parts === undefined)
       throw new LineError(line, 'The key separator "{0}" is missing. Add it after the key.', keySeparator);
     if (checkFirstValue(parts[0]) === 'open' && checkFirstValue(rest) === 'complete')
-      this.#warn(
-        'The key separator cuts the JSON in line {0} in two. If the keys contain it, separate them with another character, and change --key-separator.',
-        line,
-      );
+      this.#warn('The key separator cuts the JSON in line {0} in two.', line, {
+        option: 'key-separator',
+        goal: 'If the keys contain it, separate them with another character, and {0}.',
+      });
     const key = this.#toBytes(parts[0], line) ?? undefined;
     return { timestamp, partition, headers, key, value: this.#toBytes(parts[1], line) };
   }
@@ -89,10 +95,11 @@ export class ConsoleLineReader {
     }
     // A single column such as "Partition:3" can also be the key or a header.
     if (numbers.size === 1 && !numbers.has('timestamp') && this.#lacksColumn(rest)) {
-      this.#warn(
-        'The first column of line {0} may be metadata, but is read as a key or header. If the lines have neither, use only --null-marker null.',
-        line,
-      );
+      this.#warn('The first column of line {0} may be metadata, but is read as a key or header.', line, {
+        option: 'null-marker',
+        value: 'null',
+        goal: 'If the lines have neither, remove the other options and {0}.',
+      });
       return { rest: text };
     }
     return { rest, timestamp: numbers.get('timestamp'), partition: numbers.get('partition') };
@@ -137,12 +144,16 @@ export class ConsoleLineReader {
   #toBytes(text: string, line: number): Buffer | null {
     if (text === this.#nullMarker) return null;
     if (text === 'null' && this.#nullMarker === undefined)
-      this.#warn('"null" in line {0} is sent as text. To send null, add --null-marker null.', line);
+      this.#warn('"null" in line {0} is sent as text.', line, {
+        option: 'null-marker',
+        value: 'null',
+        goal: 'To send null, {0}.',
+      });
     return Buffer.from(text, 'latin1');
   }
 
-  #warn(template: string, line: number): void {
-    if (!this.#warnings.has(template)) this.#onWarning(template, line);
+  #warn(template: string, line: number, ...remedies: readonly Remedy[]): void {
+    if (!this.#warnings.has(template)) this.#onWarning(template, line, remedies);
     this.#warnings.add(template);
   }
 }

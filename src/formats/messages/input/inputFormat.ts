@@ -36,3 +36,16 @@ export const inputFormats: readonly [InputFormat, ...InputFormat[]] = [
 export function isToolFormat(format: string | undefined): format is ToolFormat {
   return format !== undefined && Object.hasOwn(toolNames, format);
 }
+
+const nameFormats = [
+  ['csv', /\.[ct]sv$/i],
+  ['jsonl', /\.(?:jsonl|ndjson)$/i],
+  ['json', /\.json$/i],
+  ['text', /\.(?:txt|out|log(?:\.[\d-]+)?)$/i],
+  ['binary', /\.(?:avro|bin|binpb|cbor|mpk|msgpack|pb|pdf)$/i],
+] as const;
+
+/** Returns the format that the extension of a file name indicates. */
+export function formatOfName(name: string): (typeof nameFormats)[number][0] | undefined {
+  return nameFormats.find(([, pattern]) => pattern.test(name))?.[0];
+}

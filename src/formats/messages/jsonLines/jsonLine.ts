@@ -94,6 +94,10 @@ export function isMessageLine(line: string): boolean {
   return 'value' in parsed && listForeignFields(parsed).length === 0;
 }
 
+export function isKeyedMessage(json: string): boolean {
+  return json.includes('"key"') && isMessageLine(json);
+}
+
 /** Returns the fields that prevent an object from being a message, if it may be intended as one. */
 export function listExtraFields(json: string): readonly string[] {
   const parsed = parseObject(json);

@@ -4,7 +4,7 @@
  */
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { decodeText } from '../../../base/decodeText.ts';
+import { decodeValidText } from '../../../base/decodeText.ts';
 import { parseProperties } from '../../../base/properties.ts';
 import { candidatePaths, type FileSearchPaths } from './locateFiles.ts';
 import type { ClientSettings, ConfigDocument } from './settings.ts';
@@ -63,10 +63,7 @@ async function readText(location: string, searchPaths: FileSearchPaths): Promise
   for (const path of candidatePaths(location, searchPaths)) {
     const stats = await stat(path).catch(() => undefined);
     if (stats?.isFile() && stats.size <= maxFileBytes)
-      return await readFile(path).then(
-        (bytes) => decodeText(bytes)?.text,
-        () => undefined,
-      );
+      return await readFile(path).then(decodeValidText, () => undefined);
   }
   return undefined;
 }

@@ -32,6 +32,6 @@ export function findOddity(value: string): ValueOddity | undefined {
 export function findEncodingOddity(file: ConfigFile, value: string): 'encoding' | 'letters' | undefined {
   const letters = value.match(/[^\0-\x7f]/gu) ?? [];
   if (!letters.some((letter) => file.text.includes(letter))) return undefined;
-  if (file.isGuessed === true) return 'encoding';
+  if (file.isFallback === true && file.encoding === 'utf8') return 'encoding';
   return /\.ya?ml$/i.test(file.name) || file.encoding === 'iso88591' ? undefined : 'letters';
 }

@@ -17,7 +17,7 @@ export interface ConfigFile {
   /** The file name without its folder. */
   readonly name: string;
   readonly text: string;
-  /** True if the encoding was guessed, so non-ASCII characters may be wrong. */
-  readonly isGuessed?: boolean;
+  /** True if the file is not valid Unicode. */
+  readonly isFallback?: boolean;
   readonly encoding?: TextEncoding;
 }

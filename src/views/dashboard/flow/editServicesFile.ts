@@ -12,7 +12,7 @@ import {
 import { dirname, join } from 'node:path';
 import { parseServicesFile } from '../../../analysis/workspace/model/parseServicesFile.ts';
 import { type ServicesFile, servicesFilePath } from '../../../analysis/workspace/model/servicesFile.ts';
-import { decodeText } from '../../../base/decodeText.ts';
+import { decodeValidText } from '../../../base/decodeText.ts';
 import { replaceFileSync } from '../../../base/replaceFile.ts';
 
 interface EditableFile {
@@ -27,7 +27,9 @@ export function loadEditableFile(root: string): EditableFile {
   const file = join(root, servicesFilePath);
   const exists = existsSync(file);
   const bytes = exists ? readFileSync(file) : Buffer.alloc(0);
-  const text = decodeText(bytes)?.text ?? bytes.toString();
+  const text = decodeValidText(bytes);
+  if (text === undefined)
+    throw new Error(`${servicesFilePath} is not a text file in UTF-8. Save it as UTF-8.`);
   const parsed = parseServicesFile(text);
   if (parsed.problems.length > 0) throw new Error(`${servicesFilePath}:${parsed.problems[0]}`);
   return { file, exists, text, parsed };

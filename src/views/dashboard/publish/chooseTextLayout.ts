@@ -1,10 +1,10 @@
 /** Decides which messages the text of an editor contains, and prompts if there are two ways to read it. */
 import type { Localizer } from '../../../base/localizer.ts';
-import { AmbiguousFieldsError } from '../../../client/produce/input/chooseLayout.ts';
 import { ChunkVerifier } from '../../../client/produce/input/chunkVerifier.ts';
+import { AmbiguousFieldsError } from '../../../client/produce/input/inputWarner.ts';
 import { readMessageBatches } from '../../../client/produce/input/messageReader.ts';
 import { decodeUtf8 } from '../../../formats/messages/bytes.ts';
-import { formatOfName } from '../../../formats/messages/input/fileLayout.ts';
+import { formatOfName } from '../../../formats/messages/input/inputFormat.ts';
 import { LineError } from '../../../formats/messages/lineError.ts';
 import type { HostDialogs, OpenedFile, PickItem } from '../host/dashboardHost.ts';
 

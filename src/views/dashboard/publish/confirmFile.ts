@@ -4,7 +4,7 @@ import { getClusterName } from '../../../client/clusterName.ts';
 import { formatPreviewRows, maxPreviewRows } from '../../../client/produce/input/fileMessages.ts';
 import type { MessageFile } from '../../../client/produce/input/messageFile.ts';
 import type { FileSettings, FileSummary, FileTarget } from './checkFile.ts';
-import { describeFileOptions, toOptionNames } from './fileOptions.ts';
+import { appendFileRemedies, describeFileOptions } from './fileOptions.ts';
 import { describeEncoders, getUnencodedLabel } from './topicEncoding.ts';
 
 export type FileChoice =
@@ -60,7 +60,7 @@ export async function confirmFile(
     formatPreviewRows(preview, l10n),
     ...describeEncoders(encoders, l10n),
     ...warnings.map(({ line, text }) => l10n.t('Line {0}: {1}', line, text)),
-    ...[...file.warnings].map((warning) => toOptionNames(warning, l10n)),
+    ...[...file.warnings].map(([text, remedies]) => appendFileRemedies(text, remedies, l10n)),
   ];
   const label = await host.confirm({
     severity: warnings.length > 0 ? 'warning' : 'info',

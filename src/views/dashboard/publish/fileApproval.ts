@@ -23,7 +23,7 @@ export function listRisks(
   summary: FileSummary,
   { limits }: FileSettings,
 ): readonly string[] {
-  const warnings = [...file.warnings, ...summary.warnings.map(({ text }) => text)];
+  const warnings = [...file.warnings.keys(), ...summary.warnings.map(({ text }) => text)];
   const risks = warnings.map((text) => text.replace(/\b\d+\b/g, ''));
   if (summary.tombstoneCount > 0) risks.push('tombstones');
   if (summary.maxPartition >= (limits.partitionCount ?? 0)) risks.push('missingPartition');
@@ -32,7 +32,7 @@ export function listRisks(
 
 export function toStoredOptions(options: FileOptions): StoredOptions {
   const headers = options.headers?.map(({ key, value }) => ({ key, value: value && decodeUtf8(value) }));
-  // The file can be saved in another encoding before it is published again.
+  // An open document is already decoded. `TextChoices` stores the encoding of one that the editor misreads.
   const { encoding, ...stored } = options;
   return { ...stored, headers };
 }

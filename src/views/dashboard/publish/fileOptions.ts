@@ -1,9 +1,10 @@
 /** The options of the file preview. They match the options of `eddy publish`. */
 
 import type { Localizer } from '../../../base/localizer.ts';
-import { encodingNames, type TextEncoding, textEncodings } from '../../../base/textEncoding.ts';
-import type { EncodingCandidate } from '../../../client/produce/input/inputEncoding.ts';
+import { commonEncodings, getEncodingName, type TextEncoding } from '../../../base/textEncoding.ts';
+import type { TextReading } from '../../../client/produce/input/inputEncoding.ts';
 import { decodeUtf8 } from '../../../formats/messages/bytes.ts';
+import { parseSeparator } from '../../../formats/messages/csv/csvText.ts';
 import {
   type InputFormat,
   inputFormats,
@@ -25,8 +26,10 @@ import type { HostDialogs } from '../host/dashboardHost.ts';
 export interface FileOptions extends MessageOverrides {
   /** If undefined, the format is detected. */
   readonly format?: InputFormat | undefined;
-  /** If undefined, the encoding is detected. */
+  /** If undefined, a file without a byte order mark must be UTF-8. */
   readonly encoding?: TextEncoding | undefined;
+  /** The separator of a table's cells. If undefined, it is detected. */
+  readonly separator?: string | undefined;
   readonly usesCurrentTime?: boolean;
   /** `SchemaTarget` describes the values. */
   readonly mapsSchemaIds?: boolean | undefined;
@@ -54,6 +57,8 @@ export interface FileOptionsContext {
   /** The format in use. Undefined if the file could not be read. */
   readonly format: InputFormat | undefined;
   readonly partitionCount: number | undefined;
+  /** True for an editor's text, which has no encoding to select. */
+  readonly isDecoded?: boolean | undefined;
 }
 
 /** Prompts for an option and its value. Returns all options, or undefined if the user cancels. */
@@ -98,7 +103,7 @@ export function appendFileRemedies(
   const options: OptionTable = {
     format: toRow(l10n.t('File format'), describeFormat),
     encoding: toRow(l10n.t('Text encoding')),
-    separator: undefined,
+    separator: toRow(l10n.t('Column separator'), () => undefined),
     'key-separator': toRow(l10n.t('Key separator')),
     'parse-headers': toRow(l10n.t('Headers in lines')),
     'null-marker': toRow(l10n.t('Null marker')),
@@ -125,26 +130,15 @@ export function appendFileRemedies(
   return appendRemedies(text, remedies, options, l10n);
 }
 
-/** Replaces the command-line flags in a warning of the reader with the names of these options. */
-export function toOptionNames(warning: string, l10n: Localizer): string {
-  const labels: Readonly<Record<string, string>> = {
-    '--format': l10n.t('File format'),
-    '--encoding': l10n.t('Text encoding'),
-    '--key-separator': l10n.t('Key separator'),
-    '--parse-headers': l10n.t('Headers in lines'),
-    '--null-marker': l10n.t('Null marker'),
-  };
-  return warning.replace(/(--[a-z-]+)(?:(?<=--format) ([a-z-]+))?/g, (text, flag: string, name?: string) => {
-    if (!(flag in labels)) return text;
-    const format = inputFormats.find((candidate) => candidate === name);
-    const path = [l10n.t('Options…'), labels[flag], format && describeInputFormat(format, l10n)];
-    return `"${path.filter((part) => part !== undefined).join(' > ')}"`;
-  });
-}
-
 function listRows(context: FileOptionsContext): readonly OptionRow[] {
   const { host, options, format = options.format, partitionCount = 1 } = context;
   const { l10n } = host;
+  const encodingRow: OptionRow = {
+    label: l10n.t('Text encoding'),
+    current: options.encoding && getEncodingName(options.encoding),
+    detail: l10n.t('Select it if the characters look wrong.'),
+    edit: () => pickEncoding(host, options.encoding),
+  };
   return [
     {
       label: l10n.t('File format'),
@@ -152,12 +146,14 @@ function listRows(context: FileOptionsContext): readonly OptionRow[] {
       detail: l10n.t("JSON, CSV, text, or another tool's export."),
       edit: () => pickFormat(host, format),
     },
-    {
-      label: l10n.t('Text encoding'),
-      current: options.encoding && encodingNames[options.encoding],
-      detail: l10n.t('Select it if the characters look wrong.'),
-      edit: () => pickEncoding(host, options.encoding),
-    },
+    ...(context.isDecoded ? [] : [encodingRow]),
+    toTextRow(host, {
+      label: l10n.t('Column separator'),
+      current: options.separator?.replace('\t', '\\t'),
+      detail: l10n.t('Enter the character between the cells of a table. {0} is a tab.', '\\t'),
+      isValid: (text) => parseSeparator(text) !== undefined,
+      toChanges: (text = '') => ({ separator: parseSeparator(text) }),
+    }),
     ...listKeyOptions(options, l10n).map((option) => toTextRow(host, option)),
     ...listHeaderOptions(options, l10n).map((option) => toTextRow(host, option)),
     toTextRow(host, {
@@ -267,21 +263,21 @@ async function pickFormat(
   return await host.pick(items, { title: l10n.t('File format') });
 }
 
-/** @param candidates the likely encodings, if Eddy cannot choose one */
+/** @param readings the readings of a line that is not UTF-8 */
 export async function pickEncoding(
   host: HostDialogs,
   current: TextEncoding | undefined,
-  candidates: readonly EncodingCandidate[] = [],
+  readings: readonly TextReading[] = [],
 ): Promise<FileOptions | undefined> {
   const { l10n } = host;
-  const examples = new Map(candidates.map(({ encoding, example }) => [encoding, example]));
-  const first = examples.size > 0 ? [...examples.keys()] : [undefined];
-  const items = [...new Set([...first, ...textEncodings])].map((encoding) => ({
-    label: encoding === undefined ? l10n.t('Detect automatically') : encodingNames[encoding],
-    description: (encoding && examples.get(encoding)) ?? '',
-    value: { encoding },
-    icon: encoding === current ? 'check' : 'blank',
-    isSelected: encoding === current,
+  const examples = new Map(readings.map(({ encoding, example }) => [encoding, example]));
+  const checked = examples.size > 0 ? undefined : (current ?? 'utf8');
+  const items = [...new Set([...examples.keys(), ...commonEncodings])].map((encoding) => ({
+    label: getEncodingName(encoding),
+    description: examples.get(encoding) ?? '',
+    value: { encoding: encoding === 'utf8' ? undefined : encoding },
+    icon: encoding === checked ? 'check' : 'blank',
+    isSelected: encoding === checked,
   }));
   const title =
     examples.size > 0 ? l10n.t('Select the encoding that shows the text correctly') : l10n.t('Text encoding');

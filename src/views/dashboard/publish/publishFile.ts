@@ -5,14 +5,14 @@
 
 import type { Localizer } from '../../../base/localizer.ts';
 import { EncodingError } from '../../../client/produce/encoding/payloadEncoders.ts';
-import { UnclearEncodingError } from '../../../client/produce/input/inputEncoding.ts';
+import { TextEncodingError } from '../../../client/produce/input/inputEncoding.ts';
 import { maxBufferedMb } from '../../../client/produce/input/lineBlocks.ts';
 import { MessageFile } from '../../../client/produce/input/messageFile.ts';
 import type { LineMessage } from '../../../client/produce/input/messageReader.ts';
 import { createRowTypeFinder } from '../../../client/produce/input/rowTypes.ts';
 import { fetchTopicLimits } from '../../../client/produce/stages/topicLimits.ts';
 import type { InputFormat } from '../../../formats/messages/input/inputFormat.ts';
-import { FileSyntaxError, LineError } from '../../../formats/messages/lineError.ts';
+import { LineError } from '../../../formats/messages/lineError.ts';
 import type { MessageFixer } from '../../../services/run/fixMessages.ts';
 import type { DashboardProject } from '../dashboardInputs.ts';
 import type { HostDialogs, OpenedFile } from '../host/dashboardHost.ts';
@@ -20,7 +20,7 @@ import { checkFile, type FileSettings, type FileTarget } from './checkFile.ts';
 import { confirmFile, type FileChoice } from './confirmFile.ts';
 import { confirmShape } from './confirmShape.ts';
 import { type FileApproval, fromStoredOptions, listRisks, toStoredOptions } from './fileApproval.ts';
-import { appendFileRemedies, editFileOptions, pickEncoding, toOptionNames } from './fileOptions.ts';
+import { appendFileRemedies, editFileOptions, pickEncoding } from './fileOptions.ts';
 import { createEncoderContext } from './publishScope.ts';
 import { sendFile } from './sendFile.ts';
 import {
@@ -32,6 +32,8 @@ import {
 } from './topicEncoding.ts';
 
 export interface FileDialogTarget extends FileTarget, Pick<DashboardProject, 'findPayloads'> {
+  /** True for an editor's text, which has no encoding to select. */
+  readonly isDecoded?: boolean;
   /** Opens a file at a zero-based line. Only an editor can. */
   openLine?(file: string, line: number): Promise<unknown>;
   /** Called before the first message is sent. */
@@ -71,11 +73,7 @@ export function checkFileSize(host: HostDialogs, { name, sizeBytes }: OpenedFile
 }
 
 export function describeUnsentLine(name: string, error: LineError, l10n: Localizer): string {
-  const reason = appendFileRemedies(
-    toOptionNames(ensurePeriod(error.localize(l10n)), l10n),
-    error.remedies,
-    l10n,
-  );
+  const reason = appendFileRemedies(ensurePeriod(error.localize(l10n)), error.remedies, l10n);
   return l10n.t('{0}, line {1}: {2} Nothing was sent.', name, error.line, reason);
 }
 
@@ -89,7 +87,7 @@ async function previewAndPublish(
   const { host, topic } = target;
   const { l10n } = host;
   const { options, encoders } = settings;
-  const { format, encoding, usesCurrentTime, mapsSchemaIds, ...overrides } = options;
+  const { format, encoding, separator, usesCurrentTime, mapsSchemaIds, ...overrides } = options;
   const findRowTypes = createRowTypeFinder(
     topic,
     () => createEncoderContext(target, target.registry),
@@ -103,14 +101,15 @@ async function previewAndPublish(
     loadStated: createStatedLoader(target, encoders),
   };
   const reading = { fileName: file.name, format, overrides, encoders, schemaTarget, findRowTypes, l10n };
-  const content = new MessageFile(file, { ...reading, encoding });
+  const content = new MessageFile(file, { ...reading, encoding, separator });
   let choice: FileChoice | undefined;
   try {
     choice = await confirmAndSend(target, file.name, content, settings, approval);
   } catch (error) {
     if (!(error instanceof LineError)) throw error;
-    if (error instanceof UnclearEncodingError) {
-      const changes = await pickEncoding(host, undefined, error.candidates);
+    const readings = error instanceof TextEncodingError ? error.listReadings(l10n.language) : [];
+    if (readings.length > 0) {
+      const changes = await pickEncoding(host, undefined, readings);
       return changes && { ...settings, options: { ...options, ...changes } };
     }
     return await changeSettings(target, settings, await showLineError(target, file, error));
@@ -186,7 +185,7 @@ async function* readFixed(file: MessageFile, fix: MessageFixer): AsyncGenerator<
 }
 
 async function changeSettings(
-  { host }: FileDialogTarget,
+  { host, isDecoded }: FileDialogTarget,
   settings: FileSettings,
   choice: FileChoice | undefined,
   format?: InputFormat,
@@ -196,7 +195,13 @@ async function changeSettings(
   if (choice === 'keepAfterError') return { ...settings, keepsPartition: true };
   if (choice === 'currentTime') return { ...settings, options: { ...options, usesCurrentTime: true } };
   if (choice !== 'options') return undefined;
-  const edited = await editFileOptions({ host, options, format, partitionCount: limits.partitionCount });
+  const edited = await editFileOptions({
+    host,
+    options,
+    format,
+    isDecoded,
+    partitionCount: limits.partitionCount,
+  });
   return { ...settings, options: edited ?? options };
 }
 
@@ -207,9 +212,7 @@ async function showLineError(
 ): Promise<FileChoice | undefined> {
   const { l10n } = host;
   const [open, options, unencoded] = [l10n.t('Open File'), l10n.t('Options…'), getUnencodedLabel(l10n)];
-  let text = describeUnsentLine(name, error, l10n);
-  if (error instanceof FileSyntaxError)
-    text += ` ${l10n.t('To use another format or a key separator, select Options.')}`;
+  const text = describeUnsentLine(name, error, l10n);
   const canOpen = openLine !== undefined && path !== undefined;
   const actions = canOpen ? [open, options] : [options];
   const keep = l10n.t('Publish, Keep Partitions');

@@ -1,12 +1,20 @@
 /** Publishes the text of an editor, saved or not, through the reader and the pipeline of a file. */
 
+import { buffer } from 'node:stream/consumers';
+import type { TextEncoding } from '../../../base/textEncoding.ts';
 import { getClusterName } from '../../../client/clusterName.ts';
 import {
   EncodingError,
   encodeTexts,
   type PayloadEncoders,
 } from '../../../client/produce/encoding/payloadEncoders.ts';
+import {
+  convertToUtf8,
+  findInvalidLine,
+  TextEncodingError,
+} from '../../../client/produce/input/inputEncoding.ts';
 import { fetchTopicLimits } from '../../../client/produce/stages/topicLimits.ts';
+import { asBuffer } from '../../../formats/messages/bytes.ts';
 import { LineError } from '../../../formats/messages/lineError.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';
 import type { HostDialogs, OpenedFile } from '../host/dashboardHost.ts';
@@ -15,6 +23,7 @@ import { chooseKey, type KeySource, resolveKey } from './chooseKey.ts';
 import { chooseTextLayout, type TextLayout, type TextValue } from './chooseTextLayout.ts';
 import { confirmShape } from './confirmShape.ts';
 import type { FileApproval } from './fileApproval.ts';
+import { pickEncoding } from './fileOptions.ts';
 import {
   checkFileSize,
   describeUnsentLine,
@@ -30,6 +39,8 @@ export interface TextSource {
   readonly name: string;
   /** The whole file, or each selection. */
   readonly texts: readonly string[];
+  /** The bytes of the whole file, if the editor could not decode some of them. They replace `texts`. */
+  readonly undecodedBytes?: Uint8Array | undefined;
   /** The choices to repeat without a prompt. */
   readonly last: TextChoices | undefined;
   /** Returns undefined if the user cancels. */
@@ -44,14 +55,18 @@ export interface TextChoices {
   readonly layout?: TextLayout['kind'];
   /** Set for values. */
   readonly key?: KeySource;
+  /** Set for a file that the editor could not decode. */
+  readonly encoding?: TextEncoding;
   /** Set for an export. */
   readonly approval?: FileApproval;
 }
 
-export async function publishText(host: HostDialogs, source: TextSource): Promise<void> {
-  const file = toOpenedFile(source);
-  if (!checkFileSize(host, file)) return;
+export async function publishText(host: HostDialogs, shown: TextSource): Promise<void> {
   try {
+    const source = await decodeSource(host, shown);
+    if (source === undefined) return;
+    const file = toOpenedFile(source);
+    if (!checkFileSize(host, file)) return;
     const layout = await chooseTextLayout(host, file, source.texts, source.last?.layout);
     if (layout === undefined) return;
     const target = await source.chooseTarget();
@@ -61,11 +76,31 @@ export async function publishText(host: HostDialogs, source: TextSource): Promis
     if (layout.kind !== 'messages') return await publishValues(target, { ...source, last }, layout);
     const onApproved = (approval: FileApproval) =>
       source.saveChoices({ topic, layout: 'messages', approval });
-    await publishOpenedFile({ ...target, onApproved }, file, last?.approval);
+    await publishOpenedFile({ ...target, onApproved, isDecoded: true }, file, last?.approval);
   } catch (error) {
     if (!(error instanceof LineError)) throw error;
-    void host.notify('error', describeUnsentLine(source.name, error, host.l10n));
+    void host.notify('error', describeUnsentLine(shown.name, error, host.l10n));
   }
+}
+
+/**
+ * Prompts for the encoding of a file that the editor could not decode. Returns undefined if the user cancels.
+ * @throws {LineError} if the file is not valid in that encoding
+ */
+async function decodeSource(host: HostDialogs, source: TextSource): Promise<TextSource | undefined> {
+  if (source.undecodedBytes === undefined) return source;
+  const bytes = asBuffer(source.undecodedBytes);
+  let encoding = source.last?.encoding;
+  if (encoding === undefined) {
+    const { lineCount = 0, bytes: line = bytes } = findInvalidLine(bytes) ?? {};
+    const error = TextEncodingError.at(lineCount + 1, line, undefined);
+    const choice = await pickEncoding(host, undefined, error.listReadings(host.l10n.language));
+    if (choice === undefined) return undefined;
+    if (choice.encoding === undefined) throw error;
+    encoding = choice.encoding;
+  }
+  const text = String(await buffer(convertToUtf8([bytes], encoding)));
+  return { ...source, texts: [text], saveChoices: (choices) => source.saveChoices({ ...choices, encoding }) };
 }
 
 function toOpenedFile({ name, texts }: TextSource): OpenedFile {

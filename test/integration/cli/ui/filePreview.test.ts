@@ -110,11 +110,16 @@ describe('the file preview', () => {
     );
   });
 
-  it('prompts for an unclear encoding, and names the choice', async () => {
+  it('prompts for the encoding of a file that is not UTF-8, and names the choice', async () => {
     const bytes = iconv.encode('key,value\na,홍길동\n', 'cp949');
     const { sent, previews } = await publish('a.csv', bytes, 'EUC-KR', 'Publish');
     assert.match(previews[0] ?? '', /Text encoding: EUC-KR\n\na → 홍길동$/);
     assert.equal(String(sent[0]?.value), '홍길동');
+  });
+
+  it('splits a table at the selected separator', async () => {
+    const { sent } = await publish('a.csv', 'a^b\nx^1\n', 'Options…', 'Column separator', '^', 'Publish');
+    assert.equal(String(sent[0]?.value), '{"a":"x","b":1}');
   });
 
   it('adds a failed file to the history, and counts only acknowledged messages', async () => {

@@ -57,12 +57,20 @@ describe('FolderScan', () => {
       'plain.ts': text,
       'utf16.ts': iconv.encode(text, 'utf16le', { addBOM: true }),
     });
-    const { files, skipped } = await scan.scan();
-    assert.deepEqual(skipped, []);
-    const locations = files.map(({ names }) =>
-      names.map(({ line, start, name }) => `${line}:${start} ${name}`),
-    );
-    assert.deepEqual(locations, Array(4).fill(['2:39 orders', '3:39 items']));
+    const locate = async (encoding?: string) => {
+      const { files, skipped } = await scan.scan({ encoding });
+      assert.deepEqual(skipped, []);
+      return files.map(({ names }) => names.map(({ line, start, name }) => `${line}:${start} ${name}`));
+    };
+    // Without a stated encoding, a column counts the bytes.
+    assert.deepEqual((await locate())[0], ['2:41 orders', '3:41 items']);
+    assert.deepEqual(await locate('euckr'), Array(4).fill(['2:39 orders', '3:39 items']));
+  });
+
+  it('finds the names after a Shift-JIS string whose last byte is a backslash', async () => {
+    const text = producerSource('orders', 'items').replace('await', "console.log('予定表');\nawait");
+    folder.write({ 'a.ts': iconv.encode(text, 'shiftjis') });
+    assert.deepEqual(await names(), ['a.ts:3 orders', 'a.ts:4 items']);
   });
 
   it('finds a name on the first line after a byte order mark', async () => {

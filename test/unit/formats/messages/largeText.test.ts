@@ -1,10 +1,9 @@
 /** Tests that a text gives the same rows and items in pieces as in one string. */
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
-import { decodePieces } from '../../../../src/base/decodeText.ts';
-import { findCsvTable } from '../../../../src/formats/messages/csv/csvText.ts';
-import { openLargeJsonDocument } from '../../../../src/formats/messages/input/largeJsonDocument.ts';
-import { type JsonItem, splitJsonDocument } from '../../../../src/formats/messages/json/jsonDocument.ts';
+import { CsvRowStream, parseCsvRows } from '../../../../src/formats/messages/csv/csvText.ts';
+import { openJsonDocument } from '../../../../src/formats/messages/input/openJsonDocument.ts';
+import type { JsonItem } from '../../../../src/formats/messages/json/jsonDocument.ts';
 import { LineError } from '../../../../src/formats/messages/lineError.ts';
 import { TextWindow } from '../../../../src/formats/messages/textWindow.ts';
 
@@ -20,7 +19,7 @@ function collect(read: () => Iterable<unknown> | undefined): readonly unknown[] 
 }
 
 function readItems(text: string): Iterable<JsonItem> {
-  return openLargeJsonDocument(text.match(/\r\n|./gs) ?? []).next().value;
+  return openJsonDocument(text.match(/\r\n|./gs) ?? []).next().value;
 }
 
 describe('a text in pieces', () => {
@@ -30,9 +29,13 @@ describe('a text in pieces', () => {
     const token = fastCheck.constantFrom('a', ',', '"', '""', ' ', '\n', '\r\n', 'x,y\n', 'x,"', '"\n');
     const property = fastCheck.property(fastCheck.array(token), (tokens) => {
       const pieces = ['a,b\n', ...tokens];
+      const expected = [...parseCsvRows(pieces.join(''), ',')];
+      assert.deepEqual([...parseCsvRows(pieces, ',')], expected);
+      const stream = new CsvRowStream(',');
+      const lines = [...pieces.join('').split(/(?<=\n)/), undefined];
       assert.deepEqual(
-        collect(() => findCsvTable(pieces)?.rows()),
-        collect(() => findCsvTable(pieces.join(''))?.rows()),
+        lines.flatMap((line) => [...stream.parse(line)]),
+        expected,
       );
     });
     fastCheck.assert(property, options);
@@ -43,25 +46,14 @@ describe('a text in pieces', () => {
       yield 'a,b\n1,"2"\n';
       assert.fail('The next piece was read.');
     }
-    assert.equal(
-      findCsvTable({ [Symbol.iterator]: readPieces })
-        ?.rows()
-        .next().value?.line,
-      2,
-    );
+    const [, row] = parseCsvRows({ [Symbol.iterator]: readPieces }, ',');
+    assert.equal(row?.line, 2);
   });
 
   it('doubles its window for a long item, so that parsing takes linear time', () => {
     const window = new TextWindow(['abcd', ...'efghijklmnop']);
     window.extend(0);
     assert.equal(window.text, 'abcdefghi');
-  });
-
-  it('does not split a surrogate pair', () => {
-    const text = `a${'😀'.repeat(600_000)}`;
-    const pieces = [...decodePieces([Buffer.from(text, 'utf16le').swap16()], 'utf16be')];
-    assert.ok(pieces.length > 1);
-    assert.ok(Buffer.concat(pieces.map((piece) => Buffer.from(piece))).equals(Buffer.from(text)));
   });
 
   it('has the same JSON items', () => {
@@ -72,7 +64,7 @@ describe('a text in pieces', () => {
         for (const text of [sequence, JSON.stringify(values, null, 1), JSON.stringify(values).slice(0, -1)])
           assert.deepEqual(
             collect(() => readItems(text)),
-            collect(() => splitJsonDocument(text)),
+            collect(() => openJsonDocument(text).next().value),
           );
       },
     );

@@ -29,14 +29,14 @@ describe('writing the edits of a rename', () => {
     assert.deepEqual(readAll(), ['old', 'old, edited']);
   });
 
-  it('writes nothing if invalid bytes would move an edit to another occurrence', () => {
+  it('edits the right occurrence after invalid bytes', () => {
     const bytes = Buffer.from('\xEF\xBB\xBF\xF0\x9F\x98old old', 'latin1');
     const path = join(folder.root, 'a');
     fs.writeFileSync(path, bytes);
     const edit = toEdit('a');
-    const file = { ...edit.file, text: '\uFFFDold old' };
-    assert.throws(() => writeEdits([{ ...edit, file, offset: 5, column: 5 }]), /invalid in its encoding/);
-    assert.deepEqual(fs.readFileSync(path), bytes);
+    const file = { ...edit.file, text: '\uFFFD\uFFFD\uFFFDold old' };
+    writeEdits([{ ...edit, file, offset: 7, column: 7 }]);
+    assert.equal(fs.readFileSync(path, 'latin1'), `${bytes.toString('latin1', 0, 10)}${edit.newName}`);
   });
 
   it('names a file that it cannot restore', () => {

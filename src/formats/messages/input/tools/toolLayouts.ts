@@ -159,19 +159,14 @@ export const toolLayouts: Readonly<Record<ToolFormat, ToolLayout>> = {
   },
 };
 
-/**
- * Returns the tool whose full signature the first item has.
- * @param texts the first JSON items of a file
- */
-export function detectTool(texts: readonly string[]): ToolFormat | undefined {
-  const items = texts.map((json) => RawJson.scan(Buffer.from(json)));
-  const [first] = items;
-  if (first === undefined) return undefined;
-  if (isViewerExport(first)) return 'confluent';
+/** Returns the tool whose full signature a JSON item has. */
+export function detectTool(json: string): ToolFormat | undefined {
+  const item = RawJson.scan(Buffer.from(json));
+  if (item === undefined) return undefined;
+  if (isViewerExport(item)) return 'confluent';
   return (Object.keys(toolLayouts) as ToolFormat[]).find((tool) => {
     const { isDistinct } = toolLayouts[tool];
-    if (!hasSignature(first, tool) || !hasFieldOrder(first, tool)) return false;
-    return isDistinct === undefined || items.some((item) => item !== undefined && isDistinct(item));
+    return hasSignature(item, tool) && hasFieldOrder(item, tool) && (isDistinct?.(item) ?? true);
   });
 }
 

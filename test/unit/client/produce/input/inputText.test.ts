@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
-import iconv from 'iconv-lite';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
 import { readLineBlocks } from '../../../../../src/client/produce/input/lineBlocks.ts';
 import {
@@ -46,7 +45,7 @@ describe('the limits of an input', () => {
   });
 
   it('rejects a document above 256 MiB', async () => {
-    const input = Readable.from([Buffer.from('key,value\n'), ...new Array(256).fill(longLine)]);
+    const input = Readable.from([Buffer.from('id,name\n'), ...new Array(256).fill(longLine)]);
     await assert.rejects(listBatchSizes(input, { format: 'csv' }), /than \d+ MiB/);
   });
 
@@ -69,13 +68,13 @@ describe('the limits of an input', () => {
 describe('the encoding of an input', () => {
   const overrides = { keySeparator: ':' };
 
-  it('is rejected for binary data and UTF-32', async () => {
-    const cases: readonly Parameters<typeof readInput>[] = [
-      [iconv.encode('key,value', 'utf32le', { addBOM: true })],
-      [gzipSync('a:b'), { overrides }],
-      [['key,value\n', latin1('a,\0\0\0\xff\n')], { format: 'csv' }],
-    ];
-    for (const args of cases) assert.match((await readInput(...args)).error, /^1 This is not a text file/);
+  it('is rejected for an archive and for zero bytes', async () => {
+    assert.match((await readInput(gzipSync('a:b'), { overrides })).error, /^1 This is not a text file/);
+    for (const header of ['key,value\n', 'id,name\n'])
+      assert.match(
+        (await readInput([header, 'a,\0\n'], { format: 'csv' })).error,
+        /^2 This line has zero bytes/,
+      );
   });
 
   it('is not guessed after a byte order mark or other UTF-8', async () => {
@@ -85,12 +84,6 @@ describe('the encoding of an input', () => {
       [['[{"value":"서울특별시 강남구"},\n', second, ']'], { fileName: 'a.json' }],
     ];
     for (const args of cases) assert.equal((await readInput(...args)).error, '2 This is not valid UTF-8.');
-  });
-
-  it('is guessed and reported once for all blocks of a file', async () => {
-    const block = latin1(`{"value":"café${' '.repeat(20_000)}"}\n`);
-    const { messages, warnings } = await readInput([block, block, block], { fileName: 'a.jsonl' });
-    assert.deepEqual([messages.length, warnings.length], [3, 1]);
   });
 
   it('is ignored for keyed lines in the format text, except for UTF-16', async () => {

@@ -26,12 +26,11 @@ async function listValues(batches: ReturnType<MessageFile['read']>): Promise<rea
 }
 
 describe('MessageFile', () => {
-  const values = Array.from({ length: 600 }, (_, index) => `${index} 주문\n${'x'.repeat(4000)}`);
+  const values = Array.from({ length: 1000 }, (_, index) => `${index} 주문\n${'x'.repeat(4000)}`);
   const messages = values.map((value) => ({ key: 'k', value }));
   const csv = `key,value\r\n${values.map((value) => `k,"${value}"\r\n`).join('')}`;
   const files = [
     ['a.csv', 'utf8', csv],
-    ['a.csv', 'euckr', csv],
     ['a.csv', 'utf16', csv],
     ['line.json', 'utf8', JSON.stringify(messages)],
     ['formatted.json', 'utf16', JSON.stringify(messages, null, 1)],
@@ -76,22 +75,31 @@ describe('MessageFile', () => {
       open('a.jsonl.gz', gzipSync('{"value":1}\n')),
       open('a.csv', Buffer.from('id\n\0\0')),
     ])
-      await assert.rejects(listValues(file.read()), /not a text file/);
+      await assert.rejects(listValues(file.read()), /not a text file|zero bytes/);
   });
 
   for (const [name, encoding, text] of files)
-    it(`previews only the start of a large ${name} in ${encoding}, and then reads all of it`, async () => {
+    it(`previews the start of a large ${name} in ${encoding}, and then reads all of it`, async () => {
       const { file, progress } = open(name, iconv.encode(text, encoding));
       const start = await listValues(file.readStart());
       assert.deepEqual(start, values.slice(0, Math.max(start.length, 1)));
-      assert.ok(progress.readBytes < 1e6 && !file.isComplete);
+      // A document is checked whole.
+      assert.ok(name.endsWith('.json') || (progress.readBytes < 2e6 && !file.isComplete));
       assert.deepEqual(await listValues(file.read()), values);
       assert.ok(file.isComplete);
     });
 
+  it('previews the types of the whole table', async () => {
+    const { file } = open(
+      'a.csv',
+      Buffer.from(`zip,city\n${'10115,Berlin\n'.repeat(60_000)}01067,Dresden\n`),
+    );
+    assert.equal((await listValues(file.readStart()))[0], '{"zip":"10115","city":"Berlin"}');
+  });
+
   it('names a damaged line at the end of a large file', async () => {
     const { file } = open('a.csv', Buffer.concat([Buffer.from(`${csv}k,`), Buffer.of(0xff)]));
-    await assert.rejects(listValues(file.read()), { line: 1202, message: /UTF-8/ });
+    await assert.rejects(listValues(file.read()), { line: 2002, message: /UTF-8/ });
   });
 
   it('encodes the messages, previews their text, and reports each warning once', async () => {
@@ -100,6 +108,6 @@ describe('MessageFile', () => {
     for (const batches of [file.readStart(), file.read()])
       assert.deepEqual(await listValues(batches), ['\0\x07']);
     assert.equal(String((await file.readUnencoded(1))[0]?.value), '7');
-    assert.deepEqual([file.format, ...file.warnings], ['csv', 'These columns are ignored: topic.']);
+    assert.deepEqual([file.format, ...file.warnings.keys()], ['csv', 'These columns are ignored: topic.']);
   });
 });

@@ -64,9 +64,9 @@ describe('message files in JSON', () => {
     const firstLines = ['{"key":"a","value":{"x":NaN}}', '{"key":"a","value":"1"', '# orders', '{"key":"a"}'];
     for (const name of ['a.jsonl', 'a.txt']) {
       for (const first of firstLines) {
-        const [error, ...others] = await read(name, `${first}\n{"key":"b","value":"2"}\n`);
-        assert.match(error ?? '', /^1 This (is not valid JSON|line is not a message)/);
-        assert.deepEqual(others, []);
+        const [error, ...others] = (await read(name, `${first}\n{"key":"b","value":"2"}\n`)).toReversed();
+        assert.match(error ?? '', /^1 This is not valid JSON|^2 .* but line 1 is not/);
+        assert.ok(others.every((message) => message.startsWith('1 ')));
       }
     }
   });
@@ -80,7 +80,7 @@ describe('messages with an extra field', () => {
   };
   for (const [name, join] of Object.entries(layouts)) {
     it(`rejects the field in the first message of ${name}`, async () => {
-      assert.match((await read(name, join(extra, plain))).join(), /^1 .*unknown fields: remarks/);
+      assert.match((await read(name, join(extra, plain))).join(), /2 .* line 1 has unknown fields: remarks/);
     });
 
     it(`drops the field in later messages of ${name} only on request`, async () => {
@@ -156,21 +156,24 @@ describe('encodings and line endings of message files', () => {
           const bytes = iconv.encode(text.replace('TEXT', value).replaceAll('\n', ending), encoding, {
             addBOM,
           });
-          const { messages, warnings, error } = await readInput(bytes, { fileName });
+          const { messages, warnings, error } = await readInput(bytes, {
+            fileName,
+            encoding: addBOM ? undefined : encoding,
+          });
           assert.deepEqual(
             [...messages.map(({ key, value }) => `${key}=${value}`), error],
             ['a=1', `b=${value}`, ''],
           );
-          assert.equal(warnings.length, encoding.startsWith('utf') ? 0 : 1);
+          assert.deepEqual(warnings, []);
         }
       }
     });
   }
 
-  it('detects a legacy encoding after a long ASCII start, but rejects a mix with UTF-8', async () => {
+  it('rejects a legacy encoding after a long ASCII start, and a mix with UTF-8', async () => {
     const start = '{"value":"a"}\n'.repeat(3000);
     const legacy = Buffer.from('{"value":"é"}\n', 'latin1');
-    assert.equal((await read('a.jsonl', [start, start, legacy])).at(-1), '6001 none=é');
+    assert.equal((await read('a.jsonl', [start, start, legacy])).at(-1), '6001 This is not valid UTF-8.');
     const mixed = [start, '{"value":"é"}\n', legacy];
     assert.equal((await read('a.jsonl', mixed)).at(-1), '3002 This is not valid UTF-8.');
   });
@@ -281,7 +284,7 @@ describe('message streams', () => {
       const options = { fileName, encoders: new Map(), l10n: englishLocalizer };
       const batch = await readMessageBatches(chunks(), { ...options, onWarning: assert.fail }).next();
       assert.ok(batch.value.length > 0);
-      assert.equal(chunkCount, fileName === undefined ? 1 : 2);
+      assert.equal(chunkCount, 1);
     });
   }
 });
@@ -315,16 +318,16 @@ describe('the reports about an input', () => {
   });
 
   it('count the blank lines before the first message', async () => {
-    assert.match(
-      (await read('a.txt', '\n\ntitle\n{"key":"a","value":1}')).join(),
-      /^3 This line is not a message/,
-    );
+    assert.match((await read('a.txt', '\n\ntitle\n{"key":"a","value":1}')).join(), /,4 .* but line 3 is not/);
   });
 
-  it('reject the first line of a stream if only the later ones are messages', async () => {
+  it('stop a stream at its first message, if its first line is not one', async () => {
     const later = '\n{"key":"a","value":1}\n';
-    assert.match((await read(undefined, `title${later}`)).join(), /^1 This line is not a message/);
-    assert.match((await read(undefined, `{"key":"a","value":1,"note":1}${later}`)).join(), /^1 .*: note\./);
+    assert.match((await read(undefined, `title${later}`)).join(), /^1 none=title,2 .* but line 1 is not/);
+    assert.match(
+      (await read(undefined, `{"key":"a","value":1,"note":1}${later}`)).join(),
+      /,2 .* line 1 .*: note\./,
+    );
   });
 
   it('distinguish invalid syntax from an invalid message', async () => {

@@ -20,7 +20,7 @@ export async function readInput(input: Input, options: Partial<MessageReaderOpti
     fileName: undefined,
     encoders: new Map(),
     l10n: englishLocalizer,
-    onWarning: (text) => warnings.push(text),
+    onWarning: (text, remedies) => warnings.push(appendFlags(text, remedies)),
     ...options,
   });
   try {

@@ -1,7 +1,6 @@
 /** Tests the files whose meaning is ambiguous. */
 import assert from 'node:assert/strict';
 import type { MessageReaderOptions } from '../../../../../src/client/produce/input/messageReader.ts';
-import { findCsvTable } from '../../../../../src/formats/messages/csv/csvText.ts';
 import type { RowType } from '../../../../../src/formats/messages/csv/csvTypes.ts';
 import { type Input, readInput } from './readInput.ts';
 
@@ -102,6 +101,106 @@ describe('ambiguous spreadsheets', () => {
   });
 });
 
+describe('the numbers of a table without semicolons', () => {
+  const fields = [{ name: 'price', type: 'double', symbols: [] }];
+  const declared = { fileName: 'a.tsv', findRowTypes: async () => [{ name: 'Item', fields }] };
+
+  it('stay text if they have a comma', async () => {
+    for (const separator of ['\t', '|'])
+      assert.deepEqual((await read('ids_price\n3,17_12,000\n'.replaceAll('_', separator))).values, [
+        '{"ids":"3,17","price":"12,000"}',
+      ]);
+  });
+
+  it('have a decimal comma if a number is declared', async () => {
+    const { values } = await read('id\tprice\na\t3,50\nb\t0,125\nc\t1.200,5\n', declared);
+    assert.deepEqual(
+      values.map((value) => JSON.parse(value).price),
+      [3.5, 0.125, 1200.5],
+    );
+  });
+
+  it('are rejected if a declared number has two meanings', async () => {
+    assert.match((await read('id,price\na,"12,000"\n', declared)).error, /^2 .* Write 12000 or 12\.0000\./);
+    assert.match((await read('id\tprice\na\t1.200\nb\t3,50\n', declared)).error, /^2 The number 1\.200 /);
+  });
+});
+
+describe('the separator of a table', () => {
+  const unclear = 'size, net;count\n1,5;2\n';
+
+  it('is the one that gives each row the width of the header', async () => {
+    const { values } = await read(`${unclear}${'2,5;3\n'.repeat(100)}4;5\n`);
+    assert.equal(values[0], '{"size, net":1.5,"count":2}');
+    assert.deepEqual((await read('name,tags\nann,a;b\nbob,c;d\n')).values[0], '{"name":"ann","tags":"a;b"}');
+  });
+
+  it('must be stated if two fit', async () => {
+    assert.match(
+      (await read(unclear)).error,
+      /^1 The separator is not clear.*--separator .?,.*--separator ';'/,
+    );
+    for (const [text, options] of [
+      [unclear, { separator: ';' }],
+      [unclear, { separator: ';', fileName: undefined }],
+      [`sep=;\n${unclear}`, {}],
+    ] as const)
+      assert.deepEqual((await read(text, options)).values, ['{"size, net":1.5,"count":2}']);
+  });
+
+  it('is a tab in a .tsv file whose header has one', async () => {
+    const options = { fileName: 'a.TSV' };
+    assert.deepEqual((await read('a, b\tc\nx, y\tz\n', options)).values, ['{"a, b":"x, y","c":"z"}']);
+    assert.deepEqual((await read('a,b\nx,y\n', options)).values, ['{"a":"x","b":"y"}']);
+  });
+});
+
+describe('the lines around the rows of a table', () => {
+  it('are a title if there are one or two, or if they end with an empty line', async () => {
+    for (const title of [
+      'Loans\n',
+      'Loans,,\nMay,,\n',
+      'A\nB\nC\nD\n\n',
+      'Source,Bank\nDay,Monday\n\n',
+      'Loans,May,\n,,\n',
+    ]) {
+      const { values, notes } = await read(`${title}a,b,c\nx,y,1\n`);
+      assert.deepEqual(values, ['{"a":"x","b":"y","c":1}'], title);
+      assert.match(notes, /above the header/);
+    }
+  });
+
+  for (const [text, line] of [
+    ['street\nOak Lane\nMill Road\nLeeds, West\nYork, East\n', 4],
+    ['street\nLeeds, West\nOak\nYork, East\n', 3],
+    ['A\nB\nC\na;b\nx;1\n', 4],
+    ['A;\nB;\nC;\na;b\nx;1\n', 4],
+    [`street\n${'Oak Lane\n'.repeat(100)}a;b\n`, 102],
+    ['Loans,May,\na,b,c\nx,y,1\n', 1],
+    ['a,b\nx,1\nSource: the bank\n', 3],
+    ['a,b,c\nx,y,1\n\nTotal,1\n', 4],
+    ['key,value\na,1\nb\n', 3],
+    ['Orders\nkey,value\na,1\nb\n', 4],
+  ] as const)
+    it(`stop at line ${line} of ${JSON.stringify(text.slice(0, 40))}`, async () => {
+      const { values, error } = await read(text);
+      assert.match(error, new RegExp(`^${line} `));
+      assert.ok(!values.includes('null'));
+    });
+
+  it('include a row that is named like the column of a message', async () => {
+    assert.equal((await read('term\nkey\nvalue\nheader\n')).values.length, 3);
+  });
+
+  it('can omit empty last cells, and the name of the last column', async () => {
+    assert.deepEqual((await read('a,b,\nx,1,2\ny,3\nz\n')).values, [
+      '{"a":"x","b":1,"column3":2}',
+      '{"a":"y","b":3,"column3":null}',
+      '{"a":"z","b":null,"column3":null}',
+    ]);
+  });
+});
+
 describe('rows with a field "value"', () => {
   it('are sent whole if they have other columns and no key', async () => {
     const text = 'Country,Year,Value\nPeru,2020,7.5\n';
@@ -151,9 +250,9 @@ describe('large CSV cells', () => {
     assert.deepEqual(values, ['한"😀""'.repeat(20_000)]);
   });
 
-  it('are rejected above the limit', () => {
-    const table = findCsvTable(`key,value\na,"${'x'.repeat(100 * 2 ** 20 + 1)}"\n`);
-    assert.throws(() => table?.rows().next(), { line: 2, message: /Cell 2 .* larger than 100 MiB/ });
+  it('are rejected above the limit', async () => {
+    const { error } = await read(`key,value\na,"${'x'.repeat(100 * 2 ** 20 + 1)}"\n`);
+    assert.match(error, /^2 Cell 2 .* larger than 100 MiB/);
   });
 });
 

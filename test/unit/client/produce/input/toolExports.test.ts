@@ -100,7 +100,7 @@ describe('exports of other tools', () => {
         { ...common, value: Buffer.from(value) },
       ];
       for (const text of [toLines(...items), JSON.stringify(items), formatted]) {
-        const saved = ['utf8', 'utf16le', 'euckr'].map((encoding) =>
+        const saved = ['utf8', 'utf16le'].map((encoding) =>
           read(iconv.encode(text.replaceAll('\n', '\r\n'), encoding, { addBOM: true }), {
             fileName: 'saved',
           }),
@@ -274,7 +274,9 @@ describe('JSON that spans lines of a stream', () => {
   });
 
   it('is not confused with a truncated message', async () => {
-    for (const lines of [['{"a":'], ['{"a":', '{"a":2}'], ['{"a":1', '{"a":2}'], ['[1] a', 'b']])
+    for (const lines of [['{"a":'], ['{"a":1', '{"a":2}'], ['[1] a', 'b']])
       assert.deepEqual((await read(lines.map((line) => `${line}\n`))).values, lines);
+    // The second line can continue the first.
+    assert.match((await read('{"a":\n{"a":2}\n')).error, /not valid JSON.*--format text/);
   });
 });

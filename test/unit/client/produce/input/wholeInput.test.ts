@@ -75,6 +75,9 @@ describe('the detection of one payload', () => {
     'MessagePack with a line feed': Buffer.from('81a46e6f7465a3610a62', 'hex'),
     'binary data that is not UTF-8': Buffer.from('0000000007ff0afe', 'hex'),
     'binary data that ends with a line feed': '\x10\n',
+    'Protobuf with a line feed in its first string': `\n$${'a'.repeat(20)}\n${'b'.repeat(15)}\x10\x01`,
+    'a PNG image': Buffer.from('89504e470d0a1a0a0000000d49484452', 'hex'),
+    'XML with a line feed in its text': '<note>one\ntwo</note>\n',
     'XML with a declaration': xml,
     'XML that arrives line by line': ['<a>\n', '<b/>\n', '</a>\n'],
     'XML with a nested root name': '<a\n x="/>">\n<a>1</a>\n<![CDATA[</a>]]></a>\n<!-- end -->',
@@ -91,18 +94,36 @@ describe('the detection of one payload', () => {
       }
     });
 
+  const unclear: Readonly<Record<string, Input>> = {
+    'an incomplete first document': '<a><b>\n<a><b/></a>\n',
+    'lines with a control character in the first': 'frame \x02A\x03\nend\n',
+    'binary data below a line of text': Buffer.from('%PDF-1.4\n\xe2\0\n', 'latin1'),
+  };
+  for (const [name, input] of Object.entries(unclear))
+    it(`rejects ${name}, and names both formats`, async () => {
+      for (const fileName of [undefined, 'parcel'])
+        assert.match((await readInput(input, { fileName })).error, /--format whole.*--format text/);
+    });
+
+  it('follows a name that means lines or one value', async () => {
+    const input = Buffer.from('\0\xff first\nsecond\0\xff\n', 'latin1');
+    assert.equal((await readInput(input, { fileName: 'app.log' })).messages.length, 2);
+    assert.equal((await readInput('a\nb\n', { fileName: 'a.bin' })).messages.length, 1);
+  });
+
   const others: Readonly<Record<string, Input>> = {
     'one XML document per line': ['<a>1</a>\n', '<a>2</a>\n'],
     'one empty element per line': '<a id="1"/>\n<a id="2"/>\n',
     'a declaration in each line': '<?xml version="1.0"?><a/>\n'.repeat(2),
-    'an incomplete first document': '<a><b>\n<a><b/></a>\n',
+    'a log with a schema ID in a later line': 'started\ncannot parse \0\0\0\0\x07\x02a\nstopped\n',
+    'a log that starts with an empty line': `\n${'a banner\n'.repeat(20)}\x02\n`,
+    'Shift-JIS': iconv.encode('ご注文\n表示\n', 'shiftjis'),
     'one line of XML': '<a>1</a>\n\n',
     'a log with tags and colours': '<info> started\n<warn> \x1b[31mslow\n',
     'FIX messages': '8=FIX.4.4\x0135=D\x01\n'.repeat(2),
     'EUC-KR': iconv.encode('서울\n부산\n', 'euckr'),
     'Windows-1252': iconv.encode('café\r\n€5\r\n\x1a', 'windows1252'),
     'UTF-16': iconv.encode('서울\n부산\n', 'utf16'),
-    'UTF-16 without a byte order mark': iconv.encode('one\ntwo\n', 'utf16le'),
   };
   for (const [name, input] of Object.entries(others))
     it(`reads lines from ${name}`, async () => {

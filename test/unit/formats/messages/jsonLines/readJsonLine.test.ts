@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { isUtf8 } from 'node:buffer';
 import fc from 'fast-check';
 import { fillPlaceholders } from '../../../../../src/base/localizer.ts';
-import { isJson, splitJsonDocument } from '../../../../../src/formats/messages/json/jsonDocument.ts';
+import { openJsonDocument } from '../../../../../src/formats/messages/input/openJsonDocument.ts';
+import { isJson } from '../../../../../src/formats/messages/json/jsonDocument.ts';
 import { isJsonBytes } from '../../../../../src/formats/messages/json/jsonScanner.ts';
 import {
   readJsonLine,
@@ -92,7 +93,7 @@ describe('readJsonLine', () => {
       const text = `[${items.join(',\n')}]`;
       const ranges = [...topLevelRanges(text)];
       assert.deepEqual(
-        [...splitJsonDocument(text)],
+        [...openJsonDocument(text).next().value],
         ranges.map(({ start, end }, index) => ({ line: index + 1, json: text.slice(start, end) })),
       );
     });

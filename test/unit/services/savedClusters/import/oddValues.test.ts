@@ -35,7 +35,10 @@ describe('suspicious credentials', () => {
   it('detects unescaped non-ASCII characters in a file with an ambiguous encoding', () => {
     const name = 'client.properties';
     assert.equal(findEncodingOddity({ name, text: 'password=비밀' }, '비밀'), 'letters');
-    assert.equal(findEncodingOddity({ name, text: 'password=비밀', isGuessed: true }, '비밀'), 'encoding');
+    assert.equal(
+      findEncodingOddity({ name, text: 'password=비밀', isFallback: true, encoding: 'utf8' }, '비밀'),
+      'encoding',
+    );
     assert.equal(findEncodingOddity({ name, text: 'password=\\ube44\\ubc00' }, '비밀'), undefined);
     assert.equal(findEncodingOddity({ name: 'application.yml', text: 'password: 비밀' }, '비밀'), undefined);
     assert.equal(findEncodingOddity({ name, text: 'password=é', encoding: 'iso88591' }, 'é'), undefined);

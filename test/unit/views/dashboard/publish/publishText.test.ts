@@ -20,6 +20,7 @@ class OpenFile {
   last: TextChoices | undefined;
   host = new ScriptedHost();
   acceptsNotification = false;
+  undecodedBytes: Buffer | undefined;
 
   /** Returns the key, the value and the headers of each sent message. */
   async publish(text: string | string[], ...inputs: readonly string[]): Promise<readonly string[]> {
@@ -41,6 +42,7 @@ class OpenFile {
     await publishText(host, {
       name: 'open.json',
       texts: [text].flat(),
+      undecodedBytes: this.undecodedBytes,
       last: this.last,
       chooseTarget: async () => ({
         host,
@@ -82,6 +84,18 @@ describe('publishText', () => {
     const file = new OpenFile();
     await file.publish(tombstone, asMessages, 'Options…', 'Add header', 'from=test', 'Publish');
     assert.deepEqual(await file.publish(tombstone), ['b null from=test']);
+  });
+
+  it('prompts once for the encoding of a file that the editor could not decode', async () => {
+    const file = new OpenFile();
+    file.undecodedBytes = Buffer.from('{"key":"a","value":"caf\xe9"}', 'latin1');
+    const shown = file.undecodedBytes.toString();
+    assert.deepEqual(await file.publish(shown), []);
+    assert.deepEqual(await file.publish(shown, 'Windows-1252', asMessages, 'Publish'), ['a café']);
+    assert.deepEqual(await file.publish(shown), ['a café']);
+    // The file was saved as UTF-8.
+    file.undecodedBytes = undefined;
+    assert.deepEqual(await file.publish('{"key":"a","value":"thé"}'), ['a thé']);
   });
 
   it('shows the preview again for a first tombstone, and on another cluster', async () => {

@@ -1,9 +1,9 @@
-/** Splits a JSON document like `splitJsonDocument`, but parses only one item at a time. */
+/** Splits a JSON document into the items of an array, or the values that `jq` prints, one at a time. */
 import { lineNumberAt } from '../../../base/lineIndex.ts';
 import { findJsonError, type JsonItem, locateJsonError } from '../json/jsonDocument.ts';
 import { isJsonBytes } from '../json/jsonScanner.ts';
 import { FileSyntaxError, LineError } from '../lineError.ts';
-import { type LargeText, largeTextLength, maxItemLength, maxItemMb, TextWindow } from '../textWindow.ts';
+import { type LargeText, maxItemLength, maxItemMb, TextWindow } from '../textWindow.ts';
 import { detectTool } from './tools/toolLayouts.ts';
 
 const itemsPerStep = 5000;
@@ -14,7 +14,7 @@ const itemsPerStep = 5000;
  * @param onStatusLine if set, the status lines between the objects of kcat are skipped
  * @throws {LineError}
  */
-export function* openLargeJsonDocument(
+export function* openJsonDocument(
   text: LargeText,
   onStatusLine?: (line: number) => void,
 ): Generator<readonly never[], Iterable<JsonItem>> {
@@ -30,27 +30,11 @@ export function* openLargeJsonDocument(
   return { [Symbol.iterator]: () => new JsonCursor(text).readSequence(onStatusLine) };
 }
 
-/** Turns the start of an array into an array of its complete items. Returns undefined for other text. */
-export function closeJsonArray(start: string): string | undefined {
-  const cursor = new JsonCursor(start);
-  let end: number | undefined;
-  try {
-    for (const _item of cursor.readArray()) if (cursor.position < start.length) end = cursor.position;
-  } catch (error) {
-    if (!(error instanceof LineError)) throw error;
-    if (end !== undefined) return `${start.slice(0, end)}]`;
-  }
-  return undefined;
-}
-
-/** Shortens a large text for format detection. An array in one line remains valid. */
-export function shortenSample(text: string): string {
-  if (text.length < largeTextLength) return text;
-  const start = text.slice(0, largeTextLength / 4);
-  const closed = start.trimStart().includes('\n') ? undefined : closeJsonArray(start);
-  if (closed === undefined) return text;
-  const lineEnd = text.indexOf('\n', start.length);
-  return lineEnd < 0 ? closed : closed + text.slice(lineEnd, lineEnd + start.length);
+/** Returns the first item of an array if it is a valid object. The array can be incomplete. */
+export function readFirstObject(array: string): string | undefined {
+  const start = /^\[\s*(?=\{)/.exec(array)?.[0].length;
+  const json = start === undefined ? '' : array.slice(start, Math.max(findValueEnd(array, start), 0));
+  return isJsonBytes(Buffer.from(json)) ? json : undefined;
 }
 
 function checkItem({ line, json }: JsonItem): void {
@@ -92,7 +76,7 @@ class JsonCursor {
   *readSequence(onStatusLine: ((line: number) => void) | undefined): Generator<JsonItem> {
     let first: JsonItem | undefined;
     while (this.peek() !== undefined) {
-      if (onStatusLine !== undefined && this.peek() === '%' && detectTool([first?.json ?? '']) === 'kcat') {
+      if (onStatusLine !== undefined && this.peek() === '%' && detectTool(first?.json ?? '') === 'kcat') {
         onStatusLine(this.#read((text, start) => text.indexOf('\n', start)).line);
         continue;
       }
