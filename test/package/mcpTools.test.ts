@@ -105,7 +105,7 @@ function testPublishAndRead(): void {
     const filter = 'key == 13 && value.status == "NEW" && headers["source"] == "web"';
     assert.deepEqual(listValues(await mcp.call('read', { topic: 'payments', filter })), [{ status: 'NEW' }]);
     const { untrustedWarnings } = await mcp.call('publish', { topic: 'payments', messages: [messages[0]] });
-    assert.match(untrustedWarnings[0], /messages\[0\]: .*keyFormat long/);
+    assert.match(untrustedWarnings[0], /messages\[0\]: .*keyFormat to long/);
   });
 
   it('warns about a timestamp that is older than the retention', async () => {

@@ -24,7 +24,7 @@ export const commandLineOptions: OptionTable = {
   'value-message': toFlag('--value-message'),
   'header-format': toFlag('--header-format'),
   'schema-registry': { name: '--schema-registry', describeUse: () => 'add --schema-registry URL' },
-  register: { name: 'register', describeUse: (args) => `run: eddy schema register ${args}` },
+  register: { name: 'register', describeUse: (args) => `run "eddy schema register ${args}"` },
   'no-schema-id': toFlag('--no-schema-id'),
   'map-schema-ids': toFlag('--map-schema-ids'),
   'no-map-schema-ids': toFlag('--no-map-schema-ids'),

@@ -7,7 +7,6 @@ import type { Remedy } from '../../../formats/messages/remedy.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
 import { loadEncoder } from '../../schemas/encoder.ts';
 import type { PayloadEncoder } from './payloadEncoders.ts';
-import { omitSchemaId } from './selectedEncoder.ts';
 import { type EncodedTopic, toRejectingEncoder } from './topicEncoders.ts';
 
 export interface StatedSchema {
@@ -47,6 +46,7 @@ export async function loadStatedEncoder(
   const remedies: Remedy[] = cause === 'noRegistry' ? [{ option: 'schema-registry' }] : [];
   if (toRegister?.file !== undefined)
     remedies.push({ option: 'register', value: [toRegister.subject, schema].map(quoteArgument).join(' ') });
-  if (origin.type === 'registeredFile' && (cause === 'noRegistry' || toRegister)) remedies.push(omitSchemaId);
+  if (origin.type === 'registeredFile' && (cause === 'noRegistry' || toRegister))
+    remedies.push({ option: 'no-schema-id', goal: 'If the consumers expect no schema ID, {0}.' });
   return toRejectingEncoder({ code: cause === 'rule' ? 'schemaRule' : 'unusableSchema', text, remedies });
 }
