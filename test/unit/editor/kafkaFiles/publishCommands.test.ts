@@ -44,6 +44,7 @@ describe('publishing from the editor to a topic with a schema', () => {
     const service = withStubs({
       profile: { name: 'local' },
       metadata: async () => ({ topics: [{ name: topic, partitions: [0] }] }),
+      offsets: async () => [{ partition: 0, low: 0, high: 0 }],
       admin: { describeTopicConfigs: () => Promise.reject(new Error('Access denied.')) },
       async produce(records: readonly RecordToSend[]) {
         sent.push(...records);
