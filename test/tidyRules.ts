@@ -250,6 +250,7 @@ const editorLayers = [
 /** The only files outside `base` whose code the webview shares with the other front ends. */
 const sharedTexts = [
   'src/cluster/diagnosis/progress/describeHold.ts',
+  'src/cluster/diagnosis/describeLimitStatus.ts',
   'src/cluster/diagnosis/describeRemoval.ts',
   'src/cluster/diagnosis/progress/describeProgress.ts',
   'src/cluster/diagnosis/history/describeDelivery.ts',

@@ -1,5 +1,6 @@
 /** Tests the notices in the dashboard's header. */
 import assert from 'node:assert/strict';
+import { Kafka, logLevel } from 'kafkajs';
 import type { Locator } from 'playwright-core';
 import { button, capture, openView } from './controls.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
@@ -37,5 +38,28 @@ describe("the dashboard's header", () => {
     await notice.waitFor();
     await client.createTopic({ name: 'orders', partitions: 1, replicationFactor: 1 });
     await notice.waitFor({ state: 'detached' });
+  });
+
+  it('names a slowed topic, its group and the remedies', async () => {
+    const { page, brokers } = await bed.startCluster('--memory-limit', '16', '--topic', 'clicks:1');
+    const kafka = new Kafka({ brokers: [...brokers], logLevel: logLevel.NOTHING });
+    const [consumer, producer] = [
+      kafka.consumer({ groupId: 'billing', maxWaitTimeInMs: 100 }),
+      kafka.producer(),
+    ];
+    try {
+      await consumer.subscribe({ topics: ['clicks'] });
+      await consumer.run({ autoCommit: false, eachMessage: async () => {} });
+      await consumer.commitOffsets([{ topic: 'clicks', partition: 0, offset: '0' }]);
+      await producer.connect();
+      for (let count = 0; count < 11; count++)
+        await producer.send({ topic: 'clicks', messages: [{ value: Buffer.alloc(900_000) }] });
+      const slowed = page.locator('.strip .header-notice');
+      await slowed.getByText('Writes to clicks are slowed · waiting for billing').waitFor();
+      assert.match((await slowed.getAttribute('title')) ?? '', /catch up.*\n.*deletes unread messages/);
+      await capture(page, 'header-slowed');
+    } finally {
+      await Promise.all([consumer.disconnect(), producer.disconnect()]);
+    }
   });
 });

@@ -1,7 +1,8 @@
 /** A cluster with a size limit, in memory or on simulated disks. It checks what each write deletes. */
 import assert from 'node:assert/strict';
 import { topicResource } from '../../src/cluster/broker/controller/metadataImage.ts';
-import type { MemoryUsage } from '../../src/cluster/broker/memoryLimit.ts';
+import { offsetsTopicName } from '../../src/cluster/broker/group/coordinatorPartition.ts';
+import type { MemoryUsage } from '../../src/cluster/broker/memoryUsage.ts';
 import { deleteTopicsApi } from '../../src/formats/protocol/messages/deleteTopics.ts';
 import { incrementalAlterConfigsApi } from '../../src/formats/protocol/messages/incrementalAlterConfigs.ts';
 import { produceApi } from '../../src/formats/protocol/messages/produce.ts';
@@ -90,7 +91,9 @@ export class LimitedCluster {
       const { errorCode, errorMessage } = responses[0]?.partitionResponses[0] ?? {};
       const { trimmedTopics, rejectionReasons, heldBytes, limitBytes } = this.usage;
       assert.deepEqual(trimmedTopics?.map(({ name }) => name).sort(), this.trimmed);
-      assert.ok(heldBytes <= limitBytes + mebibyte, 'at most one buffer exceeds the limit');
+      const hasGroups = this.test.topicId(offsetsTopicName) !== '';
+      const maxBytes = hasGroups ? (limitBytes * 5) / 4 : limitBytes;
+      assert.ok(heldBytes <= maxBytes + mebibyte, 'at most one buffer exceeds the limit');
       if (errorCode === 0) continue;
       assertError(errorCode, 'POLICY_VIOLATION');
       assert.ok(errorMessage && rejectionReasons?.includes(errorMessage), 'the rejection is reported');

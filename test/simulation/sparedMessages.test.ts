@@ -47,7 +47,12 @@ function join({ test }: LimitedCluster, groupId: string) {
   const fetcher = test.client(1);
   return {
     coordinator,
-    fetch: (offset: number) => fetcher.request(fetchApi, fetchBody('load', offset), 12),
+    fetch(offset: number, partition = 0): void {
+      const body = fetchBody('load', offset);
+      for (const request of body.topics.flatMap(({ partitions }) => partitions))
+        request.partition = partition;
+      fetcher.request(fetchApi, body, 12);
+    },
     leave: () => client.request(leaveGroupApi, { groupId, memberId, members: [] }, 2),
     commit(committedOffset: number, partitionIndex = 0): void {
       const partitions = [{ partitionIndex, committedOffset, committedMetadata: null }];
@@ -75,6 +80,8 @@ for (const place of ['in memory', 'on disk'] as const) {
       member.commit(20);
       member.fetch(getEndOffset());
       assert.match(cluster.write('load', 32) ?? '', /running group archive .* set retention\.bytes on load/);
+      cluster.create('other');
+      cluster.write('other', 16);
       assert.ok(getStartOffset() > 0 && getStartOffset() <= 20, `${getStartOffset()}`);
     });
 
@@ -112,11 +119,11 @@ for (const place of ['in memory', 'on disk'] as const) {
       for (let count = 0; count < 200; count++) {
         const body = produceBody('load', createBatch(['x'.repeat(400_000)], test.now));
         const pending = producer.sendRequest(produceApi, body, 12);
-        test.until('a response', () => pending.response !== undefined, 5_000, false);
+        test.until('a response', () => pending.response !== undefined, 1_000, false);
         if (pending.response === undefined) {
           delayCount += 1;
           member.commit(getEndOffset());
-          test.advance(100);
+          test.advance(200);
         }
         assertError(pending.response?.responses[0]?.partitionResponses[0]?.errorCode, 'NONE');
       }
@@ -135,15 +142,138 @@ for (const place of ['in memory', 'on disk'] as const) {
       assert.ok(getStartOffset() <= position);
     });
 
-    it('keeps what it has fetched from a partition, if it has only committed another one', () => {
+    it('keeps only what it has yet to fetch from a partition, if it has only committed another one', () => {
       cluster.delete('load');
       cluster.create('load', {}, [1, 2, 3], 2);
       const member = join(cluster, 'archive');
       member.commit(0, 1);
-      cluster.write('load', 8);
-      member.fetch(getEndOffset());
+      cluster.write('load', 6);
+      const position = getEndOffset();
+      member.fetch(position);
+      // A client omits a partition while it has buffered records.
+      member.fetch(0, 1);
       assert.match(cluster.write('load', 32) ?? '', /running group archive/);
-      assert.equal(getStartOffset(), 0);
+      assert.ok(getStartOffset() > 0 && getStartOffset() <= position, `${getStartOffset()}`);
+    });
+
+    it('has its messages counted as lost if they are deleted after it has left', () => {
+      const [early, late] = [join(cluster, 'early'), join(cluster, 'late')];
+      cluster.write('load', 4);
+      early.commit(3);
+      early.leave();
+      for (let round = 0; round < 8; round++) {
+        late.commit(getEndOffset());
+        cluster.write('load', 4);
+      }
+      assert.deepEqual(cluster.usage.trimmedTopics?.[0]?.losses, [
+        { groupId: 'early', count: getStartOffset() - 3 },
+      ]);
+    });
+
+    for (const offset of [2, 4])
+      it(`is not stuck after it has fetched from offset 4, and first commits ${offset}`, () => {
+        cluster.write('load', 12);
+        const member = join(cluster, 'streams');
+        member.fetch(4);
+        while (cluster.usage.throttledTopics?.length === 0) cluster.write('load', 0.1);
+        cluster.test.advance(60_000);
+        member.commit(offset);
+        cluster.test.advance(40_000);
+        assert.equal(cluster.write('load', 0.01, 20_000), undefined);
+      });
+
+    describe('with a slowed topic', () => {
+      let member: ReturnType<typeof join>;
+      const createBody = (acks = -1) => produceBody('load', createBatch(['x'], cluster.test.now), acks);
+
+      beforeEach(() => {
+        member = join(cluster, 'archive');
+        member.commit(0);
+        while (cluster.usage.throttledTopics?.length === 0) cluster.write('load', 0.1);
+      });
+
+      it('is reported from half of the limit, until shortly after its commit', () => {
+        const { throttledTopics, refusing, heldBytes } = cluster.usage;
+        assert.deepEqual(throttledTopics, [{ name: 'load', groupId: 'archive', rejectionReason: undefined }]);
+        assert.ok(!refusing && heldBytes > 8 * mebibyte && heldBytes < 9.5 * mebibyte, `${heldBytes}`);
+        member.commit(getEndOffset());
+        cluster.test.advance(11_000);
+        assert.deepEqual(cluster.usage.throttledTopics, []);
+      });
+
+      it('delays the first request of a new connection by 5 s', () => {
+        const startMs = cluster.test.now;
+        const { responses } = cluster.test.request(1, produceApi, createBody(), 12);
+        assertError(responses[0]?.partitionResponses[0]?.errorCode, 'NONE');
+        assert.equal(Math.round((cluster.test.now - startMs) / 100), 50);
+      });
+
+      it('appends the queued requests with acks=0 of a client that exits, and no others', () => {
+        const endOffset = getEndOffset();
+        const producer = cluster.test.client(1);
+        for (const acks of [0, 0, 1, 0]) producer.sendRequest(produceApi, createBody(acks), 12);
+        assert.equal(getEndOffset(), endOffset);
+        producer.disconnect();
+        assert.equal(getEndOffset(), endOffset + 3);
+      });
+
+      it('gives writers a quarter of what a commit frees, while the backlog is still too large', () => {
+        cluster.delete('load');
+        cluster.create('load');
+        member.leave();
+        cluster.write('load', 14);
+        const late = join(cluster, 'late');
+        late.commit(0);
+        while (cluster.usage.throttledTopics?.length === 0) cluster.write('load', 0.01, 50_000);
+        late.commit(Math.floor(getEndOffset() / 4));
+        cluster.test.advance(200);
+        const startMs = cluster.test.now;
+        cluster.write('load', 0.6, 100_000);
+        assert.ok(cluster.test.now - startMs < 1_000);
+        cluster.write('load', 0.6, 100_000);
+        assert.ok(cluster.test.now - startMs >= 5_000);
+      });
+
+      it('is rejected after 90 s without a commit, and the other topics of a request succeed', () => {
+        cluster.create('other');
+        const startMs = cluster.test.now;
+        assert.match(
+          cluster.write('load', 32, 20_000) ?? '',
+          /backlog of load .* group archive .* deletes unread records/,
+        );
+        assert.ok(Math.abs(cluster.test.now - startMs - 85_000) < 6_000, `${cluster.test.now - startMs}`);
+        assert.ok(cluster.usage.heldBytes < 14 * mebibyte);
+        const other = produceBody('other', createBatch(['x'], cluster.test.now));
+        const body = { ...other, topicData: [...createBody().topicData, ...other.topicData] };
+        const { responses } = cluster.test.request(1, produceApi, body, 12);
+        assertError(responses[0]?.partitionResponses[0]?.errorCode, 'POLICY_VIOLATION');
+        assertError(responses[1]?.partitionResponses[0]?.errorCode, 'NONE');
+      });
+
+      it('waits below the ceiling if many connections write, and leaves room for other topics', () => {
+        cluster.create('other');
+        const body = produceBody('load', createBatch(['x'.repeat(200_000)], cluster.test.now));
+        for (let count = 0; count < 80; count++) cluster.test.client(1).sendRequest(produceApi, body, 12);
+        cluster.test.advance(6_000);
+        assert.ok(!cluster.usage.refusing && cluster.usage.heldBytes < 19.6 * mebibyte);
+        assert.equal(cluster.write('other', 0.2, 50_000), undefined);
+      });
+    });
+
+    it('can fill a topic with unlimited retention if it keeps up, and leaves room for other topics', () => {
+      cluster.configure('load', 'retention.ms', '-1');
+      cluster.create('other');
+      const member = join(cluster, 'archive');
+      const startMs = cluster.test.now;
+      let reason: string | undefined;
+      for (let count = 0; count < 200 && reason === undefined; count++) {
+        member.commit(getEndOffset());
+        reason = cluster.write('load', 0.01, 200_000);
+      }
+      assert.match(reason ?? '', /unlimited retention/);
+      assert.ok(cluster.usage.heldBytes > 15 * mebibyte && cluster.usage.heldBytes < 17 * mebibyte);
+      assert.equal(cluster.write('other', 16), undefined);
+      assert.ok(cluster.test.now - startMs < 5_000);
     });
 
     it('does not stop a load test after it has committed and left', () => {
@@ -194,7 +324,10 @@ for (const place of ['in memory', 'on disk'] as const) {
         test.request(findCoordinator(test, 'jobs'), shareGroupHeartbeatApi, body).errorCode,
         'NONE',
       );
-      assert.match(cluster.write('load', 32) ?? '', /running group jobs/);
+      cluster.write('load', 9);
+      assert.equal(cluster.usage.throttledTopics?.[0]?.groupId, 'jobs');
+      cluster.create('other');
+      cluster.write('other', 24);
       assert.equal(getStartOffset(), 0);
     });
 

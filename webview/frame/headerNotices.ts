@@ -1,6 +1,7 @@
 /** Renders the notices in the dashboard's header. Each one opens the view that has its remedy. */
 import * as l10n from '@vscode/l10n';
 import { html, type TemplateResult } from 'lit-html';
+import { type LimitNotice, listLimitNotices } from '../../src/cluster/diagnosis/describeLimitStatus.ts';
 import type {
   DashboardViewId,
   FaultNotice,
@@ -34,7 +35,17 @@ function describeNotice(notice: HeaderNotice): NoticeView {
   switch (notice.kind) {
     case 'faults':
       return describeFaults(notice);
+    case 'writes':
+      return describeWrites(listLimitNotices(notice.status, l10n));
   }
+}
+
+/** The header has room for one notice. Its tooltip has all of them. */
+function describeWrites(notices: readonly LimitNotice[]): NoticeView {
+  const { title, groupId } = notices[0] as LimitNotice;
+  const text = groupId === undefined ? title : `${title} · ${l10n.t('waiting for {0}', groupId)}`;
+  const details = notices.flatMap((notice) => [notice.title, ...notice.details]);
+  return { icon: 'warning', text, details, opens: groupId === undefined ? 'cluster' : 'groups' };
 }
 
 function describeFaults({ brokers, isRegistryUnavailable }: FaultNotice): NoticeView {

@@ -43,6 +43,9 @@ export class ClusterRecorder {
       get schemaRegistry() {
         return server.schemaRegistry;
       },
+      get memory() {
+        return server.memory;
+      },
       get clients() {
         return server.clients;
       },

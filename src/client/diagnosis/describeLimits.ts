@@ -1,5 +1,7 @@
-/** Reports the topics that an Eddy cluster has trimmed, its rejected writes, and low disk space. */
+/** Reports the topics that an Eddy cluster has trimmed, its slowed or rejected writes, and low disk space. */
 import { formatSize } from '../../base/formatSize.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
+import { describeLosses, listLimitLines } from '../../cluster/diagnosis/describeLimitStatus.ts';
 import type { MemoryStatus } from '../../cluster/server/control.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { unlessForbidden } from '../errors.ts';
@@ -20,7 +22,10 @@ export async function describeLimits(service: Pick<ClusterService, 'eddy'>): Pro
 function* listNotes(memory: MemoryStatus): Generator<string> {
   if (memory.lowFreeBytes !== undefined)
     yield `The disk has only ${formatSize(memory.lowFreeBytes)} free. When it is almost full, large topics stop growing.`;
-  for (const { name, droppedBytes, cause } of memory.trimmedTopics ?? [])
-    yield `Eddy deleted the oldest ${formatSize(droppedBytes)} of the topic ${name}, because ${causeTexts[cause]}.`;
-  if (memory.refusing) yield ['The cluster rejects writes.', ...(memory.rejectionReasons ?? [])].join(' ');
+  for (const topic of memory.trimmedTopics ?? []) {
+    const { name, droppedBytes, cause } = topic;
+    const effect = `Eddy deleted the oldest ${formatSize(droppedBytes)} of the topic ${name}, because ${causeTexts[cause]}.`;
+    yield [effect, ...describeLosses(topic, englishLocalizer)].join(' ');
+  }
+  yield* listLimitLines(memory);
 }

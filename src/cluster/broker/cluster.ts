@@ -4,13 +4,13 @@
  * waits, reads a clock or generates its own randomness.
  */
 
-import type { Api, Decoded } from '../../formats/protocol/schema.ts';
 import { assert } from './assert.ts';
 import { Broker } from './broker.ts';
 import { type ClusterNode, createStoppedNode } from './clusterNode.ts';
 import type { ClusterOptions } from './clusterOptions.ts';
 import { type ConnectedClient, Connection, type ConnectionHost } from './connection.ts';
 import type { MetadataImage } from './controller/metadataImage.ts';
+import { createPeers } from './createPeers.ts';
 import { Disk } from './disk.ts';
 import { DiskBudget } from './diskBudget.ts';
 import { clientHandlers } from './handlers/table.ts';
@@ -18,11 +18,9 @@ import { ClientHold } from './hold/clientHold.ts';
 import { LogMemory } from './log/logMemory.ts';
 import { MemoryLimit } from './memoryLimit.ts';
 import { MessageReset } from './messageReset.ts';
-import { type Peers, passThroughSerializer, type Reply } from './peers.ts';
 import { randomUuid } from './randomUuid.ts';
 import { RequestFaults } from './requestFaults.ts';
 import { createAuthenticator } from './sasl/createAuthenticator.ts';
-import type { QuotaClient } from './security/quotas.ts';
 import { settleLeaders } from './settleLeaders.ts';
 import { StoredTopics } from './storedTopics.ts';
 import { earlierOf, Timers } from './timers.ts';
@@ -79,6 +77,8 @@ export class Cluster {
       memory,
       diskBudget: options.diskBudget && new DiskBudget(options.diskBudget, topics, () => this.#now),
       topics,
+      listFormerConsumers: () => options.listFormerConsumers?.() ?? [],
+      now: () => this.#now,
     });
     this.#nodes = new Map(
       options.endpoints.map((endpoint, index) => {
@@ -243,7 +243,12 @@ export class Cluster {
       listeners: this.#options.describeListeners?.(id),
       configs: this.#options.configs,
       disk: node.disk,
-      peers: this.#createPeers(node),
+      peers: createPeers(node, {
+        options: this.#options,
+        timers: this.#timers,
+        now: () => this.#now,
+        getNode: (nodeId) => this.#node(nodeId),
+      }),
       memoryLimit: this.memoryLimit,
       hold: this.hold,
       messageReset: this.#messageReset,
@@ -388,51 +393,6 @@ export class Cluster {
     node.connections.clear();
     for (const failRequest of node.pendingPeerRequests) failRequest();
     node.pendingPeerRequests.clear();
-  }
-
-  #createPeers(from: ClusterNode): Peers {
-    const { network, messageSerializer = passThroughSerializer } = this.#options;
-    return {
-      send: <A extends Api>(
-        to: number,
-        api: A,
-        version: number,
-        body: Decoded<A['request']>,
-        timeoutMs: number,
-        reply: Reply<A>,
-        client?: QuotaClient,
-      ): void => {
-        const sender = from.broker;
-        let isComplete = false;
-        const complete: Reply<A> = (response) => {
-          if (isComplete) return;
-          isComplete = true;
-          timer.cancel();
-          // Drop the response if the sender has stopped or restarted in the meantime.
-          if (from.broker === sender) reply(response);
-        };
-        const timer = this.#timers.schedule(this.#now + timeoutMs, () => complete(undefined));
-        const transmittedRequest = messageSerializer.request(api, version, body);
-        const send: Reply<A> = (response) => {
-          const transmittedResponse =
-            response === undefined ? undefined : messageSerializer.response(api, version, response);
-          network.deliver(to, from.id, () => complete(transmittedResponse));
-        };
-        network.deliver(from.id, to, () => {
-          const { broker, pendingPeerRequests } = this.#node(to);
-          const failRequest = (): void => send(undefined);
-          if (broker === undefined) {
-            failRequest();
-            return;
-          }
-          pendingPeerRequests.add(failRequest);
-          const respond: Reply<A> = (response) => {
-            if (pendingPeerRequests.delete(failRequest)) send(response);
-          };
-          broker.receive(api, version, transmittedRequest, respond, client);
-        });
-      },
-    };
   }
 
   #node(id: number): ClusterNode {

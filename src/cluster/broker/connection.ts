@@ -25,10 +25,10 @@ import type { Broker } from './broker.ts';
 import { CloseListeners } from './closeListeners.ts';
 import type { ClientAttributes } from './config/clientPattern.ts';
 import { FaultableRequest } from './faultableRequest.ts';
-import { groupWaitRetryMs } from './groupWait.ts';
 import type { Handler, RequestContext } from './handlers/handler.ts';
 import { getLease } from './log/bufferLease.ts';
 import { observeRequest } from './observeRequest.ts';
+import { isProduce, ProduceDelay, peekProduce, produceRetryMs } from './produceDelay.ts';
 import type { FaultTarget } from './requestFaults.ts';
 import { ResponseQueue, type ResponseSlot, type WriteResponse } from './responseQueue.ts';
 import type { Authenticator, SaslMode } from './sasl/authenticator.ts';
@@ -91,13 +91,14 @@ export class Connection {
   readonly #client: ConnectedClient;
   readonly #backlog: Buffer[] = [];
   readonly #responses: ResponseQueue;
+  readonly #produceDelay: ProduceDelay;
   #backlogBytes = 0;
   #isProcessing = false;
   #clientId = '';
   #software = { name: '', version: '' };
   #closed = false;
   readonly #closeListeners = new CloseListeners();
-  /** No request starts before this time, because of the client's quota or a full cluster. */
+  /** No request starts before this time, because of the client's quota or a slowed topic. */
   #mutedUntilMs = 0;
 
   constructor(host: ConnectionHost, client: ConnectedClient) {
@@ -105,6 +106,7 @@ export class Connection {
     this.#client = client;
     this.#frames = new FrameReader(host.maxRequestBytes, framePool);
     this.#responses = new ResponseQueue(host.write);
+    this.#produceDelay = new ProduceDelay(host.broker);
   }
 
   get brokerId(): number {
@@ -162,6 +164,7 @@ export class Connection {
 
   /** Cancels all pending requests after the connection has closed. */
   close(isClosedByClient = false): void {
+    if (isClosedByClient) this.#appendUnacknowledged();
     const cause = this.#closeListeners.getCause(isClosedByClient, this.#host.broker.timers.now);
     if (!this.#closed) this.#host.broker.observer.connectionClosed?.(this, cause);
     this.#closed = true;
@@ -170,6 +173,13 @@ export class Connection {
     this.#backlog.length = 0;
     this.#backlogBytes = 0;
     this.#closeListeners.notify(cause);
+  }
+
+  /** A producer with `acks=0` exits as soon as it has sent its requests, so they may still be queued. */
+  #appendUnacknowledged(): void {
+    for (const frame of this.#backlog.splice(0)) {
+      if (!this.#closed && peekProduce(frame)?.acks === 0) this.#startRequest(frame);
+    }
   }
 
   /**
@@ -195,14 +205,14 @@ export class Connection {
     const isMuted = this.#mutedUntilMs > 0 && this.#host.broker.timers.now < this.#mutedUntilMs;
     if (next === undefined || isMuted || this.#host.isCongested?.() === true) return false;
     if (!this.#responses.canStart(isProduce(next))) return false;
-    const { memoryLimit, timers } = this.#host.broker;
-    if (!isProduce(next) || !memoryLimit.mustDelay(next.length, timers.now)) return true;
-    this.#mute(groupWaitRetryMs);
+    if (!isProduce(next) || !this.#produceDelay.mustWait(next)) return true;
+    this.#mute(produceRetryMs);
     return false;
   }
 
   #startRequest(frame: Buffer): void {
     this.#backlogBytes -= frame.length;
+    this.#produceDelay.reset();
     this.#closeListeners.recordRequest(this.#host.broker.timers.now);
     try {
       // The frame's memory is reused. Only the Produce handler copies the bytes that it retains.
@@ -415,8 +425,4 @@ export class Connection {
 function getThrottleTimeMs(response: Parameters<Respond>[0]): number {
   const { throttleTimeMs = 0 } = (response ?? {}) as { readonly throttleTimeMs?: number };
   return throttleTimeMs;
-}
-
-function isProduce(frame: Buffer): boolean {
-  return frame.length >= 2 && frame.readInt16BE(0) === produceApi.key;
 }

@@ -1,18 +1,11 @@
 /** Chooses the messages that a full cluster may delete, starting with the oldest of the largest topic. */
 import type { ArrivalOrder } from './arrivalOrder.ts';
-import { assert } from './assert.ts';
-import type { GroupPositions } from './groupPositions.ts';
+import { findLaggingGroup, type GroupPositions, type LaggingGroup } from './groupPositions.ts';
 import { FileSegment, maxFileSegmentBytes } from './log/fileSegment.ts';
 import type { Log } from './log/log.ts';
-import type { LogSegment } from './log/segment.ts';
+import { type LogSlice, measurePrefix, measureSuffix } from './log/measureSegment.ts';
 import type { Partition } from './replica/partition.ts';
 import type { MeasuredTopic } from './storedTopics.ts';
-
-/** A segment, or a part of a large one. It is evicted together with all earlier slices of its log. */
-interface LogSlice {
-  readonly endOffset: number;
-  readonly sizeBytes: number;
-}
 
 export interface EvictionCandidate extends LogSlice {
   readonly leader: Partition;
@@ -20,17 +13,13 @@ export interface EvictionCandidate extends LogSlice {
   readonly topicBytes: number;
 }
 
-export interface LaggingGroup {
-  /** Undefined while a coordinator is unavailable. */
-  readonly groupId: string | undefined;
-  readonly topic: string;
-}
-
 export interface EvictionOrder {
   readonly candidates: readonly EvictionCandidate[];
   readonly evictableBytes: number;
-  /** The group that keeps the most messages from being evicted, if its progress would make room. */
+  /** The group that keeps the most messages from being evicted. */
   readonly laggingGroup: LaggingGroup | undefined;
+  /** The largest part of any one topic that cannot be evicted until a group commits. */
+  readonly maxBacklogBytes: number;
   /** The largest part of any one topic that cannot be evicted until it is replicated. */
   readonly maxUnreplicatedBytes: number;
 }
@@ -39,8 +28,12 @@ interface EvictionRules {
   readonly limitBytes: number;
   readonly arrivals: ArrivalOrder;
   readonly positions: GroupPositions;
-  /** True while producers can wait for a group, so that no other topic is trimmed in place of its topic. */
-  readonly awaitsGroups: boolean;
+  /** The topics that have needed room since the last eviction. They can replace their own messages. */
+  readonly writtenTopicIds: ReadonlySet<string>;
+  /** Near the ceiling, the topic that needs room now. It can trim any topic that exceeds its own backlog. */
+  readonly urgentTopicId: string | undefined;
+  /** True if the room is worth cutting a segment exactly at a group's position. */
+  readonly cutsAtPositions: boolean;
 }
 
 /** The reason why a topic cannot be trimmed any further. */
@@ -48,58 +41,54 @@ type TrimObstacle = 'unlimited' | 'offline' | 'group' | 'unreplicated';
 
 /** A topic keeps this fraction of the limit if it is trimmed in place of a larger one. */
 const floorRatio = 1 / 20;
+/** The floor of a growing topic next to a larger backlog, whose group may need the room for its output. */
+const writtenFloorRatio = 1 / 64;
 /** The largest slice, as a fraction of its log. A cut then rewrites at most twice as much as it frees. */
 const maxSliceRatio = 1 / 3;
 const minSliceBytes = 16 * 1024;
 /** The size of a new segment, as a fraction of a log that is being trimmed. */
 const rollRatio = 1 / 8;
+/** The pause after a search has freed too little. A search is expensive when there are many partitions. */
+export const searchPauseMs = 10;
 /** Rolling affects retention and compaction, so it follows the configs below this fraction of the limit. */
 export const earlyRollUsageRatio = 1 / 4;
 
 export function findEvictionOrder(
   topics: readonly MeasuredTopic[],
-  { limitBytes, arrivals, positions, awaitsGroups }: EvictionRules,
+  { limitBytes, arrivals, positions, writtenTopicIds, urgentTopicId, cutsAtPositions }: EvictionRules,
 ): EvictionOrder {
   const maxRemainingBytes = { unlimited: 0, offline: 0, group: 0, unreplicated: 0 };
   let laggingGroup: LaggingGroup | undefined;
+  let urgentBacklogBytes = 0;
   const slices = topics.flatMap((topic) => {
-    const evictable = listEvictionCandidates(topic, arrivals, positions);
+    const evictable = listEvictionCandidates(topic, arrivals, positions, cutsAtPositions);
     const remainingBytes = evictable.reduce((rest, { sizeBytes }) => rest - sizeBytes, topic.sizeBytes);
     const topicGroup = findLaggingGroup(topic, positions);
     const obstacle = findTrimObstacle(topic, topicGroup);
     if (obstacle === 'group' && remainingBytes > maxRemainingBytes.group) laggingGroup = topicGroup;
+    if (obstacle === 'group' && topic.id === urgentTopicId) urgentBacklogBytes = remainingBytes;
     maxRemainingBytes[obstacle] = Math.max(maxRemainingBytes[obstacle], remainingBytes);
     return evictable;
   });
   const { unlimited, offline, group, unreplicated } = maxRemainingBytes;
-  const floorBytes = limitBytes * floorRatio;
-  const candidates = slices.filter(({ topicBytes, sizeBytes }) => {
+  const backlogBytes = urgentTopicId === undefined ? group : urgentBacklogBytes;
+  const candidates = slices.filter(({ leader, topicBytes, sizeBytes }) => {
     // The larger topic can be trimmed when its broker returns, or when its group commits.
-    if (topicBytes <= offline || (awaitsGroups && topicBytes <= group)) return false;
+    if (topicBytes <= offline) return false;
+    const isWritten = writtenTopicIds.has(leader.topic.id);
+    if (topicBytes <= backlogBytes && !isWritten) return false;
+    const floorBytes = limitBytes * (isWritten && topicBytes <= group ? writtenFloorRatio : floorRatio);
     const isLargest = topicBytes > Math.max(unlimited, group, unreplicated);
     return isLargest || topicBytes - sizeBytes >= floorBytes;
   });
   candidates.sort((left, right) => right.topicBytes - left.topicBytes);
-  const isGroupDecisive = group > offline && group > Math.min(floorBytes, Math.max(unlimited, unreplicated));
   return {
     candidates,
     evictableBytes: candidates.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
-    laggingGroup: isGroupDecisive ? laggingGroup : undefined,
+    laggingGroup,
+    maxBacklogBytes: group,
     maxUnreplicatedBytes: unreplicated,
   };
-}
-
-/** Returns the running group that is furthest behind in a partition of the topic. */
-export function findLaggingGroup(topic: MeasuredTopic, positions: GroupPositions): LaggingGroup | undefined {
-  let laggingGroup: LaggingGroup | undefined;
-  let maxLag = 0;
-  for (const leader of topic.leaders) {
-    const position = positions.get(leader);
-    if (position === undefined || leader.highWatermark - position.offset <= maxLag) continue;
-    maxLag = leader.highWatermark - position.offset;
-    laggingGroup = { groupId: position.groupId, topic: topic.name };
-  }
-  return laggingGroup;
 }
 
 /**
@@ -110,10 +99,11 @@ export function listEvictionCandidates(
   topic: MeasuredTopic,
   arrivals: ArrivalOrder,
   positions: GroupPositions,
+  cutsAtPositions = false,
 ): readonly EvictionCandidate[] {
   if (!topic.isTrimmable) return [];
   const slices = topic.leaders.flatMap((leader) =>
-    [...listSlices(leader.log)]
+    [...listSlices(leader.log, cutsAtPositions ? positions.get(leader)?.offset : undefined)]
       .filter(({ endOffset }) => endOffset <= (positions.get(leader)?.offset ?? leader.highWatermark))
       .map(({ endOffset, sizeBytes }) => ({
         leader,
@@ -149,11 +139,14 @@ export function shouldRollEarly(log: Log, bytes: number, expectedBytes: number):
   return activeBytes + bytes > Math.max(minSliceBytes, log.sizeBytes * rollRatio, expectedBytes * rollRatio);
 }
 
-function* listSlices(log: Log): Generator<LogSlice> {
+/** @param cutOffset an offset at which a slice ends, in addition to the usual ones */
+function* listSlices(log: Log, cutOffset = 0): Generator<LogSlice> {
   let logBytes = log.sizeBytes;
   for (const segment of log.segments) {
     // Old releases wrote larger files. A copy of one might not fit on the disk.
     const canCut = !(segment instanceof FileSegment) || segment.sizeBytes <= maxFileSegmentBytes;
+    const cutBytes = segment.sizeBytes - measureSuffix(segment, cutOffset);
+    const hasCut = canCut && cutOffset > segment.baseOffset && cutOffset < segment.nextOffset;
     let slicedBytes = 0;
     let position = 0;
     while (canCut) {
@@ -162,23 +155,15 @@ function* listSlices(log: Log): Generator<LogSlice> {
       // A small rest is not worth a new file.
       if (position + stepBytes / 4 >= segment.sizeBytes) break;
       const { endOffset, sizeBytes } = measurePrefix(segment, position);
+      if (hasCut && endOffset > cutOffset) break;
       if (sizeBytes > slicedBytes) yield { endOffset, sizeBytes: sizeBytes - slicedBytes };
       slicedBytes = sizeBytes;
+    }
+    if (hasCut && cutBytes >= slicedBytes + minSliceBytes) {
+      yield { endOffset: cutOffset, sizeBytes: cutBytes - slicedBytes };
+      slicedBytes = cutBytes;
     }
     yield { endOffset: segment.nextOffset, sizeBytes: segment.sizeBytes - slicedBytes };
     logBytes -= segment.sizeBytes;
   }
-}
-
-/** Returns the start of a segment, up to `maxBytes`. It reads no file, so it estimates within a block. */
-function measurePrefix(segment: LogSegment, maxBytes: number): LogSlice {
-  if (!(segment instanceof FileSegment)) {
-    const { nextOffset, bytes } = segment.read(segment.baseOffset, maxBytes, Infinity, false, []);
-    return { endOffset: nextOffset, sizeBytes: bytes };
-  }
-  const block = segment.summary.blocks.findLast(({ position }) => position <= maxBytes);
-  assert(block !== undefined, 'The first block starts at position 0');
-  const recordBytes = block.sizeBytes / (block.nextOffset - block.baseOffset);
-  const count = Math.floor((Math.min(maxBytes, block.lastBatchPosition) - block.position) / recordBytes);
-  return { endOffset: block.baseOffset + count, sizeBytes: block.position + Math.floor(count * recordBytes) };
 }

@@ -1,16 +1,11 @@
 /** Deletes the messages that a limit has selected, in steps of limited cost, and counts them. */
-import type { DiskBudget, DiskLimitCause } from './diskBudget.ts';
+import type { TrimmedTopic } from '../../base/limitStatus.ts';
+import type { DiskBudget } from './diskBudget.ts';
 import type { EvictionCandidate } from './evictionOrder.ts';
 import { SegmentCutter } from './log/segmentCutter.ts';
 import type { Partition } from './replica/partition.ts';
 import type { StoredTopics } from './storedTopics.ts';
-
-export interface TrimmedTopic {
-  readonly name: string;
-  readonly droppedBytes: number;
-  /** The cause of the last eviction. */
-  readonly cause: DiskLimitCause | 'memoryLimit';
-}
+import { TrimLosses } from './trimLosses.ts';
 
 /** Eviction pauses after rewriting this much, because the copies stay in memory until they are written. */
 const maxRewrittenBytes = 32 * 1024 * 1024;
@@ -49,6 +44,7 @@ export class Evictor {
     const minDroppedBytes = this.droppedBytes + this.overdueBytes * catchUpRatio;
     this.overdueBytes = 0;
     let plannedBytes = 0;
+    let losses: TrimLosses | undefined;
     for (const [index, candidate] of candidates.entries()) {
       if (!isNeeded(candidate, plannedBytes)) break;
       if (index === 0) this.trimmedTopic = candidate.leader.topic.name;
@@ -59,7 +55,8 @@ export class Evictor {
       for (const planned of plan.values()) {
         if (cutter.rewrittenBytes > maxRewrittenBytes) return false;
         if (isOnDisk && cutter.cutCount >= maxCutCount && this.droppedBytes >= minDroppedBytes) return false;
-        this.#evict(planned, cause, cutter);
+        losses ??= new TrimLosses(this.#topics.runningBrokers);
+        this.#evict(planned, cause, cutter, losses);
       }
       plan.clear();
       plannedBytes = 0;
@@ -71,13 +68,17 @@ export class Evictor {
     { leader, endOffset }: EvictionCandidate,
     cause: TrimmedTopic['cause'],
     cutter: SegmentCutter,
+    trimLosses: TrimLosses,
   ): void {
     const { id, name } = leader.topic;
+    const startOffset = leader.log.logStartOffset;
     const sizeBytes = this.#topics.trim(leader, endOffset, cutter);
     if (sizeBytes === 0) return;
     this.droppedBytes += sizeBytes;
     this.#diskBudget?.adjust(id, -sizeBytes);
-    const droppedBytes = (this.trimmedTopicsById.get(id)?.droppedBytes ?? 0) + sizeBytes;
-    this.trimmedTopicsById.set(id, { name, droppedBytes, cause });
+    const previous = this.trimmedTopicsById.get(id);
+    const droppedBytes = (previous?.droppedBytes ?? 0) + sizeBytes;
+    const losses = trimLosses.add(previous?.losses ?? [], leader, startOffset);
+    this.trimmedTopicsById.set(id, { name, droppedBytes, cause, losses });
   }
 }

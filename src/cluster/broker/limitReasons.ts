@@ -1,11 +1,12 @@
 /** The reasons for which the cluster's limits reject a write. Producers, the log and `doctor` show them. */
 import { errorCodes } from '../../formats/protocol/errors.ts';
 import { minFreeDiskBytes } from './diskBudget.ts';
-import type { LaggingGroup } from './evictionOrder.ts';
+import type { LaggingGroup } from './groupPositions.ts';
 import { isInternalTopic } from './internalTopics.ts';
 import { sumSizeBytes } from './log/cleanableRange.ts';
 import { hasUnlimitedRetention, type LogConfig } from './log/logConfig.ts';
 import type { AppendOrigin, AppendRejection } from './log/validateRecords.ts';
+import type { LargeBacklog } from './measureBacklogs.ts';
 import type { Partition } from './replica/partition.ts';
 import type { MeasuredTopic } from './storedTopics.ts';
 
@@ -50,6 +51,17 @@ export function describeFullCluster(
   ].join(' ');
 }
 
+export function describeLargeBacklog(
+  place: 'memory' | 'disk',
+  limitBytes: number,
+  { topic: { name }, groupId }: LargeBacklog,
+): string {
+  return [
+    `The backlog of ${name} has used up its share of the ${place} limit of ${Math.floor(limitBytes / 2 ** 20)} MiB.`,
+    describeLaggingGroup({ groupId, topic: name }),
+  ].join(' ');
+}
+
 function describeOversizedStore(limitBytes: number): string {
   return (
     `The stored messages exceed the default disk limit of ${Math.floor(limitBytes / 2 ** 20)} MiB. Nothing was deleted. ` +
@@ -70,7 +82,7 @@ function describeLaggingGroup({ groupId, topic }: LaggingGroup): string {
     return `A group coordinator is unavailable, so a running group may still need the records of ${topic}. Start the stopped brokers.`;
   return (
     `The running group ${groupId} has yet to consume or commit the oldest records of ${topic}. ` +
-    `Let the group catch up, stop it, or set retention.bytes on ${topic}.`
+    `Let the group catch up, or raise the limit. If you stop the group or set retention.bytes on ${topic}, Eddy deletes unread records.`
   );
 }
 

@@ -1,30 +1,31 @@
 /**
  * Limits the size of all logs in the process: their memory, or for a cluster on disk their stored messages.
  * Near the limit, segments are evicted, unless their retention is unlimited or a running group needs them. If
- * nothing can be evicted, produce requests are rejected. On an almost full disk, a large topic that grows
- * evicts its own segments.
+ * nothing can be evicted, produce requests are rejected.
+ *
+ * The messages that groups need are the backlog. It raises the limit by its size, up to a ceiling, so that it
+ * does not take the room of other topics. `BacklogThrottle` keeps it below that ceiling.
  */
 import { ArrivalOrder } from './arrivalOrder.ts';
+import { BacklogThrottle, nearCeilingRatio } from './backlogThrottle.ts';
+import type { FormerConsumer } from './clusterOptions.ts';
 import type { TopicImage } from './controller/metadataImage.ts';
-import type { DiskBudget, DiskLimitCause } from './diskBudget.ts';
+import type { DiskBudget } from './diskBudget.ts';
 import {
   type EvictionCandidate,
   type EvictionOrder,
   earlyRollUsageRatio,
   findEvictionOrder,
-  findLaggingGroup,
-  type LaggingGroup,
-  listEvictionCandidates,
+  searchPauseMs,
   shouldRollEarly,
 } from './evictionOrder.ts';
-import { Evictor, type TrimmedTopic } from './evictor.ts';
-import { findGroupPositions } from './groupPositions.ts';
-import { GroupWait } from './groupWait.ts';
+import { Evictor } from './evictor.ts';
+import { findGroupPositions, type GroupPositions } from './groupPositions.ts';
+import { GrowthLimit } from './growthLimit.ts';
 import {
   createFullRejection,
   describeFullCluster,
-  describeFullDisk,
-  describeOpenTransaction,
+  describeLargeBacklog,
   fullTombstoneReserveReason,
   type Obstacles,
 } from './limitReasons.ts';
@@ -32,6 +33,8 @@ import type { Log } from './log/log.ts';
 import { hasUnlimitedRetention } from './log/logConfig.ts';
 import type { LogMemory } from './log/logMemory.ts';
 import type { AppendOrigin, AppendRejection } from './log/validateRecords.ts';
+import { type Backlogs, measureBacklogs, minShareRatio } from './measureBacklogs.ts';
+import type { MemoryUsage } from './memoryUsage.ts';
 import type { Partition } from './replica/partition.ts';
 import type { MeasuredTopic, StoredTopics } from './storedTopics.ts';
 import { hasOnlyTombstones, TombstoneReserve } from './tombstoneReserve.ts';
@@ -43,36 +46,13 @@ export interface MemoryLimitOptions {
   /** Replaces `memory` as the measure of a cluster on disk. */
   readonly diskBudget?: DiskBudget | undefined;
   readonly topics: StoredTopics;
+  listFormerConsumers(): readonly FormerConsumer[];
+  now(): number;
 }
 
-/** The memory statistics that are shown to the user. */
-export interface MemoryUsage {
-  readonly limitBytes: number;
-  /** The limited size: the retained memory, or the messages on disk. Replicas count once. */
-  readonly heldBytes: number;
-  /**
-   * The total size of the records that were evicted because of the limit. Each record is counted once,
-   * regardless of the number of replicas.
-   */
-  readonly droppedBytes: number;
-  /** True while produce requests are rejected. */
-  readonly refusing: boolean;
-  /** Undefined if `limitBytes` is the memory limit. */
-  readonly limitCause?: DiskLimitCause | undefined;
-  /** The largest topic of the last eviction. */
-  readonly trimmedTopic?: string | undefined;
-  /** The existing topics that have lost records since the cluster started. */
-  readonly trimmedTopics?: readonly TrimmedTopic[];
-  /** The error messages that producers get while `refusing` is true. */
-  readonly rejectionReasons?: readonly string[];
-  /** The free disk space, if it is low enough for a warning. */
-  readonly lowFreeBytes?: number | undefined;
-}
-
-interface GrowthRejection {
-  readonly reason: string;
-  /** Returns false after a change of the topic's configs has outdated the reason. */
-  isCurrent(): boolean;
+interface Write {
+  readonly leader: Partition;
+  readonly bytes: number;
 }
 
 const mebibyte = 1024 * 1024;
@@ -83,54 +63,62 @@ const mebibyte = 1024 * 1024;
  */
 const reserveRatio = 1 / 16;
 const maxReserveBytes = 64 * mebibyte;
-/** On an almost full disk, a large topic can grow by two segments, so occasional writes delete nothing. */
-const maxGrowthBytes = 32 * mebibyte;
-/** The same limit for a topic that can be trimmed as soon as its followers catch up. */
-const maxUnreplicatedGrowthBytes = 256 * mebibyte;
 /** The smallest topics keep this fraction of the limit together, because deleting it would not help. */
 const protectedRatio = 1 / 1024;
-/**
- * Coordinators may append until the memory usage reaches this multiple of the limit, so that groups keep
- * working when producers have filled the memory.
- */
-const coordinatorLimitRatio = 5 / 4;
-/**
- * The pause after a search for segments to evict has freed too little memory. The search is expensive when
- * there are many partitions.
- */
-const searchPauseMs = 10;
+/** A backlog raises the limit by at most this fraction. The result is the ceiling. */
+const maxBacklogRoomRatio = 1 / 4;
+/** Coordinators may exceed the limit by this fraction, so that groups keep working in a full cluster. */
+const coordinatorReserveRatio = 1 / 4;
+/** The time between two measurements of the backlogs while a write waits. */
+const waitingIntervalMs = 100;
+/** The time between two measurements for the report of slowed topics. */
+const reportIntervalMs = 1_000;
 
 export class MemoryLimit {
   readonly #options: MemoryLimitOptions;
   readonly #evictor: Evictor;
   readonly #arrivals = new ArrivalOrder();
+  readonly #throttle = new BacklogThrottle();
+  readonly #growthLimit: GrowthLimit | undefined;
+  readonly #tombstoneReserve = new TombstoneReserve();
   /** True if the last eviction could have freed more. A later write continues it, and none is rejected. */
   #isEvictionPaused = false;
   #obstacles: Obstacles = {};
-  /** The group that has stopped the last trimming of a topic on an almost full disk, by topic ID. */
-  readonly #growthGroups = new Map<string, LaggingGroup | undefined>();
-  readonly #groupWait = new GroupWait({
-    getExcessBytes: (bytes) => this.#getExcessBytes(bytes),
-    findEvictionOrder: (now) => this.#findEvictionOrder(this.#measure(), now),
-  });
-  /** The reasons of the writes that an almost full disk has rejected, by topic ID. */
-  readonly #growthRejections = new Map<string, GrowthRejection>();
-  readonly #tombstoneReserve = new TombstoneReserve();
+  #backlogs: Backlogs = { totalBytes: 0, retainedBytes: new Map(), large: [] };
+  #measuredAtMs = Number.NEGATIVE_INFINITY;
+  #bytesSinceMeasurement = 0;
+  /** The topics that have needed room since the last eviction. */
+  readonly #writtenTopicIds = new Set<string>();
   #wasLastWriteRejected = false;
-  /** The size of the last rejected write, until there is room for it. Smaller writes may fit earlier. */
-  #rejectedBytes: number | undefined;
-  #nextGrowthSearchMs = Number.NEGATIVE_INFINITY;
+  /** The last rejected write, until there is room for it. Smaller writes may fit earlier. */
+  #rejected: Write | undefined;
   #nextSearchMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: MemoryLimitOptions) {
+    const { topics, diskBudget } = options;
     this.#options = options;
-    this.#evictor = new Evictor(options.topics, options.diskBudget);
+    this.#evictor = new Evictor(topics, diskBudget);
+    this.#growthLimit =
+      diskBudget &&
+      new GrowthLimit({
+        diskBudget,
+        evictor: this.#evictor,
+        arrivals: this.#arrivals,
+        findPositions: (measured, now) => this.#findPositions(measured, now),
+      });
   }
 
   get usage(): MemoryUsage {
     const { diskBudget } = this.#options;
+    const now = this.#options.now();
     diskBudget?.measureIfDue();
-    const rejectionReasons = [...this.#listRejectionReasons()];
+    if (this.#throttle.isActive && now >= this.#measuredAtMs + reportIntervalMs) this.#measure(now);
+    const throttledTopics = this.#throttle.list(now);
+    const rejectionReasons = [
+      ...(this.#isFull ? [this.#describeFullCluster()] : []),
+      ...throttledTopics.flatMap(({ rejectionReason }) => rejectionReason ?? []),
+      ...(this.#growthLimit?.listRejectionReasons() ?? []),
+    ];
     return {
       limitBytes: this.#limitBytes,
       heldBytes: this.#usedBytes,
@@ -139,9 +127,15 @@ export class MemoryLimit {
       limitCause: diskBudget?.cause,
       trimmedTopic: this.#evictor.trimmedTopic,
       trimmedTopics: [...this.#evictor.trimmedTopicsById.values()],
+      throttledTopics,
       rejectionReasons,
       lowFreeBytes: diskBudget?.lowFreeBytes,
     };
+  }
+
+  /** False if `getDelayMs` returns 0 for every topic. */
+  get mayDelay(): boolean {
+    return this.#throttle.isActive;
   }
 
   /** The size that a broker need not free. The sum for all brokers is far below the reserve. */
@@ -159,10 +153,8 @@ export class MemoryLimit {
 
   /** Returns how much a topic can grow until it reaches a limit, or 0 while writes are rejected. */
   getRoomBytes(topicId: string): number {
-    if (this.#rejectedBytes !== undefined && this.#needsEviction(0)) return 0;
-    const untilLimitedBytes =
-      this.#options.diskBudget?.getBytesUntilLimited(topicId) ?? Number.POSITIVE_INFINITY;
-    const growthRoomBytes = untilLimitedBytes + maxGrowthBytes - this.#getGrowthBytes(topicId);
+    if (this.#isFull) return 0;
+    const growthRoomBytes = this.#growthLimit?.getRoomBytes(topicId) ?? Number.POSITIVE_INFINITY;
     return Math.max(0, Math.min(this.#limitBytes - this.#usedBytes, growthRoomBytes));
   }
 
@@ -178,9 +170,11 @@ export class MemoryLimit {
     return this.#options.topics.listStoppedLogs(topicId, index);
   }
 
-  /** Returns true if a produce request of this size must wait until a running group has made room. */
-  mustDelay(bytes: number, now: number): boolean {
-    return this.#getTargetBytes(bytes) >= 0 && this.#groupWait.mustDelay(bytes, now);
+  /** Returns the time for which a write to the topic must wait for a commit of a running group. */
+  getDelayMs(topicId: string, now: number): number {
+    if (!this.#throttle.isLarge(topicId)) return 0;
+    if (now >= this.#measuredAtMs + waitingIntervalMs) this.#measure(now);
+    return this.#throttle.getDelayMs(topicId, now);
   }
 
   /**
@@ -190,8 +184,8 @@ export class MemoryLimit {
   admit(leader: Partition, records: Buffer, origin: AppendOrigin, now: number): AppendRejection | undefined {
     // The log rejects batches above max.message.bytes, so never free more memory than that.
     const bytes = Math.min(records.length, leader.log.configs.maxMessageBytes);
-    const rejection = this.#admitWithinLimit(leader, bytes, origin, now);
-    if (this.#rejectedBytes === undefined && this.#growthRejections.size === 0)
+    const rejection = this.#admitWithinLimit({ leader, bytes }, origin, now);
+    if (this.#rejected === undefined && !this.#growthLimit?.hasRejections && !this.#throttle.isActive)
       this.#tombstoneReserve.refill();
     if (rejection === undefined || origin !== 'client' || !hasOnlyTombstones(records, leader.log))
       return rejection;
@@ -201,31 +195,58 @@ export class MemoryLimit {
     return undefined;
   }
 
-  #admitWithinLimit(
-    leader: Partition,
-    bytes: number,
-    origin: AppendOrigin,
-    now: number,
-  ): AppendRejection | undefined {
+  #admitWithinLimit(write: Write, origin: AppendOrigin, now: number): AppendRejection | undefined {
+    const { leader, bytes } = write;
     const { diskBudget } = this.#options;
     diskBudget?.measureIfDue();
     if (diskBudget?.isOversized(this.#reserveBytes + bytes)) {
       if (origin !== 'client') return undefined;
       this.#obstacles = { isOversized: true };
-      this.#recordClientWrite(bytes, true);
+      this.#recordClientWrite(write, true);
       return createFullRejection(origin, this.#describeFullCluster());
     }
-    // This check is first, so that a write which it rejects evicts nothing from another topic.
-    const reason = origin === 'client' ? this.#limitGrowth(leader, bytes, now) : undefined;
+    const reason = origin === 'client' ? this.#admitClient(write, now) : this.#admitCoordinator(write, now);
     if (reason !== undefined) return createFullRejection(origin, reason);
-    if (this.#needsEviction(bytes)) this.#makeRoom(bytes, now);
-    const maxBytes = origin === 'client' ? this.#limitBytes : this.#limitBytes * coordinatorLimitRatio;
-    const isFull = this.#usedBytes + bytes > maxBytes && !this.#isEvictionPaused;
-    if (origin === 'client') this.#recordClientWrite(bytes, isFull);
-    if (isFull) return createFullRejection(origin, this.#describeFullCluster());
     this.#prepareAppend(leader, bytes);
+    this.#throttle.recordWrite(leader.topic.id, bytes);
+    this.#bytesSinceMeasurement += bytes;
     diskBudget?.adjust(leader.topic.id, bytes);
     return undefined;
+  }
+
+  /** Returns the reason for a rejection. */
+  #admitClient(write: Write, now: number): string | undefined {
+    const { leader, bytes } = write;
+    const topicId = leader.topic.id;
+    // No backlog exceeds its share while half of the limit is free.
+    if (
+      this.#usedBytes > this.#limitBytes / 2 &&
+      this.#bytesSinceMeasurement > this.#limitBytes * minShareRatio
+    )
+      this.#measure(now);
+    // These checks are first, so that a write which they reject evicts nothing from another topic.
+    if (this.#throttle.isStuck(topicId, now)) return this.#rejectBacklog(topicId);
+    const growthReason = this.#growthLimit?.admit(leader, bytes, now);
+    if (growthReason !== undefined) return growthReason;
+    if (this.#needsEviction(bytes)) this.#makeRoom(write, now);
+    const isFull = this.#exceedsLimit(write) && !this.#isEvictionPaused;
+    if (isFull && this.#throttle.isLarge(topicId)) return this.#rejectBacklog(topicId);
+    this.#recordClientWrite(write, isFull);
+    return isFull ? this.#describeFullCluster() : undefined;
+  }
+
+  /** Returns the reason for a rejection. */
+  #admitCoordinator(write: Write, now: number): string | undefined {
+    if (this.#needsEviction(write.bytes)) this.#makeRoom(write, now);
+    const reserveBytes = this.#limitBytes * coordinatorReserveRatio;
+    const isFull = this.#exceedsLimit(write, reserveBytes) && !this.#isEvictionPaused;
+    return isFull ? this.#describeFullCluster() : undefined;
+  }
+
+  #rejectBacklog(topicId: string): string {
+    return this.#throttle.reject(topicId, (backlog) =>
+      describeLargeBacklog(this.#place, this.#limitBytes, backlog),
+    );
   }
 
   /** Called by each broker that has removed its replicas of a deleted topic. */
@@ -234,9 +255,9 @@ export class MemoryLimit {
     topics.markDeleted(topic);
     this.#arrivals.removeTopic(topic.id);
     this.#evictor.trimmedTopicsById.delete(topic.id);
-    this.#growthRejections.delete(topic.id);
-    this.#growthGroups.delete(topic.id);
-    if (this.#rejectedBytes !== undefined) topics.releaseStaleCopies([]);
+    this.#throttle.remove(topic.id);
+    this.#growthLimit?.remove(topic.id);
+    if (this.#rejected !== undefined) topics.releaseStaleCopies([]);
   }
 
   get #limitBytes(): number {
@@ -255,81 +276,103 @@ export class MemoryLimit {
     return Math.min(Math.floor(this.#limitBytes * reserveRatio), maxReserveBytes);
   }
 
-  /** It shrinks with the free space, because many topics and their replicas can grow at the same time. */
-  get #maxUntrimmedGrowthBytes(): number {
-    const freeBytes = this.#options.diskBudget?.lowFreeBytes ?? Number.POSITIVE_INFINITY;
-    return Math.min(maxGrowthBytes, freeBytes / 8);
+  /** The amount by which the backlog raises the limit. */
+  get #maxBacklogRoomBytes(): number {
+    return Math.min(this.#backlogs.totalBytes, this.#limitBytes * maxBacklogRoomRatio);
+  }
+
+  /** True while the limit rejects the writes to any topic. */
+  get #isFull(): boolean {
+    if (this.#rejected === undefined) return false;
+    return this.#needsEviction(-this.#getBacklogRoomBytes(this.#rejected.leader));
   }
 
   #needsEviction(bytes: number): boolean {
-    return this.#getExcessBytes(bytes) > 0;
+    return this.#usedBytes + bytes > this.#limitBytes - this.#reserveBytes;
   }
 
-  #getExcessBytes(bytes: number): number {
-    return this.#usedBytes + bytes - (this.#limitBytes - this.#reserveBytes);
+  /** Returns by how much the backlog raises the limit for a write to this partition. */
+  #getBacklogRoomBytes({ topic, log }: Partition): number {
+    if (!hasUnlimitedRetention(log.configs)) return this.#maxBacklogRoomBytes;
+    const { totalBytes, retainedBytes } = this.#backlogs;
+    // These messages would remain, so they leave the last part below the ceiling to other topics.
+    const maxRoomBytes = this.#limitBytes * maxBacklogRoomRatio - this.#reserveBytes / 4;
+    return Math.min(totalBytes - (retainedBytes.get(topic.id) ?? 0), maxRoomBytes);
   }
 
-  /** Returns the size at which eviction stops. It is negative for a write that could never fit. */
-  #getTargetBytes(bytes: number): number {
-    return this.#limitBytes - 2 * this.#reserveBytes - bytes;
+  /** @param extraBytes room that the write has in addition to the limit */
+  #exceedsLimit({ leader, bytes }: Write, extraBytes = 0): boolean {
+    const excessBytes = this.#usedBytes + bytes - this.#limitBytes - extraBytes;
+    return excessBytes > 0 && excessBytes > this.#getBacklogRoomBytes(leader);
   }
 
-  #exceedsLimit(bytes: number): boolean {
-    return this.#usedBytes + bytes > this.#limitBytes;
-  }
-
-  #recordClientWrite(bytes: number, isRejected: boolean): void {
+  #recordClientWrite(write: Write, isRejected: boolean): void {
     this.#wasLastWriteRejected = isRejected;
-    if (isRejected) this.#rejectedBytes = bytes;
-    else if (this.#rejectedBytes !== undefined && !this.#isStillFull(this.#rejectedBytes))
-      this.#rejectedBytes = undefined;
+    if (isRejected) this.#rejected = write;
+    // A batch that was too large for a cluster with room does not make it full.
+    else if (this.#rejected !== undefined && !(this.#isFull && this.#exceedsLimit(this.#rejected)))
+      this.#rejected = undefined;
   }
 
-  /** A batch that was too large for a cluster with room does not make it full. */
-  #isStillFull(rejectedBytes: number): boolean {
-    return this.#needsEviction(0) && this.#exceedsLimit(rejectedBytes);
-  }
-
-  #makeRoom(bytes: number, now: number): void {
+  #makeRoom(write: Write, now: number): void {
+    const { leader, bytes } = write;
     this.#evictor.overdueBytes += bytes;
+    this.#writtenTopicIds.add(leader.topic.id);
     // A pause must not cause the first rejection.
-    const isUrgent = this.#exceedsLimit(bytes) && !this.#wasLastWriteRejected && !this.#isEvictionPaused;
+    const isUrgent = this.#exceedsLimit(write) && !this.#wasLastWriteRejected && !this.#isEvictionPaused;
     if (now < this.#nextSearchMs && !isUrgent) return;
     this.#isEvictionPaused = false;
     // Retention or a deletion may have made room since the last measurement.
-    const topics = this.#measure();
+    const { topics, positions } = this.#measure(now);
     this.#options.topics.releaseStaleCopies(topics);
     this.#obstacles = {};
-    const targetBytes = this.#getTargetBytes(bytes);
+    // The target is negative for a write that could never fit.
+    const targetBytes = this.#limitBytes - 2 * this.#reserveBytes - bytes;
     if (targetBytes < 0 || !this.#needsEviction(bytes)) return;
-    const order = this.#findEvictionOrder(topics, now);
-    this.#evictUntil(order, targetBytes, bytes);
+    const order = findEvictionOrder(topics, {
+      limitBytes: this.#limitBytes,
+      arrivals: this.#arrivals,
+      positions,
+      writtenTopicIds: this.#writtenTopicIds,
+      cutsAtPositions: this.#usedBytes > this.#limitBytes * nearCeilingRatio - this.#reserveBytes,
+      urgentTopicId: this.#needsEviction(bytes - this.#maxBacklogRoomBytes) ? leader.topic.id : undefined,
+    });
+    this.#evictUntil(order, targetBytes, write);
+    this.#writtenTopicIds.clear();
     if (!this.#needsEviction(bytes)) return;
     this.#nextSearchMs = now + searchPauseMs;
     const [largestTopic] = topics.toSorted((left, right) => right.sizeBytes - left.sizeBytes);
-    this.#obstacles = { largestTopic, laggingGroup: order.laggingGroup };
+    const isBacklogDecisive = order.maxBacklogBytes > this.#limitBytes * maxBacklogRoomRatio;
+    this.#obstacles = { largestTopic, laggingGroup: isBacklogDecisive ? order.laggingGroup : undefined };
   }
 
-  #measure(): readonly MeasuredTopic[] {
-    return (this.#options.diskBudget ?? this.#options.topics).measure();
+  /** Measures the topics and their backlogs. */
+  #measure(now: number): { topics: readonly MeasuredTopic[]; positions: GroupPositions } {
+    const topics = (this.#options.diskBudget ?? this.#options.topics).measure();
+    const positions = this.#findPositions(topics, now);
+    const usage = { limitBytes: this.#limitBytes, usedBytes: this.#usedBytes };
+    this.#backlogs = measureBacklogs(topics, positions, usage);
+    this.#measuredAtMs = now;
+    this.#bytesSinceMeasurement = 0;
+    this.#throttle.update(this.#backlogs.large, usage, now);
+    return { topics, positions };
   }
 
-  #findEvictionOrder(topics: readonly MeasuredTopic[], now: number): EvictionOrder {
-    return findEvictionOrder(topics, {
-      limitBytes: this.#limitBytes,
-      arrivals: this.#arrivals,
-      positions: findGroupPositions(this.#options.topics.runningBrokers, topics, now),
-      awaitsGroups: !this.#groupWait.hasExpired(now),
-    });
+  #findPositions(topics: readonly MeasuredTopic[], now: number): GroupPositions {
+    const formerConsumers = this.#options.listFormerConsumers();
+    return findGroupPositions(this.#options.topics.runningBrokers, topics, formerConsumers, now);
   }
 
-  #evictUntil(order: EvictionOrder, targetBytes: number, appendedBytes: number): void {
-    const { candidates, maxUnreplicatedBytes } = order;
+  #evictUntil(order: EvictionOrder, targetBytes: number, write: Write): void {
+    const { candidates, maxBacklogBytes, maxUnreplicatedBytes } = order;
     let { evictableBytes } = order;
-    const isNeeded = ({ topicBytes }: EvictionCandidate, plannedBytes: number): boolean => {
-      if (this.#usedBytes - plannedBytes <= targetBytes) return false;
+    const isNeeded = ({ leader, topicBytes }: EvictionCandidate, plannedBytes: number): boolean => {
+      // A smaller topic without a write of its own loses only what the raised limit requires.
+      const isBystander = topicBytes <= maxBacklogBytes && !this.#writtenTopicIds.has(leader.topic.id);
+      if (this.#usedBytes - plannedBytes <= targetBytes + (isBystander ? this.#maxBacklogRoomBytes : 0))
+        return false;
       // While the reserve lasts, wait until the larger topic is replicated.
-      return topicBytes >= maxUnreplicatedBytes || this.#exceedsLimit(appendedBytes - plannedBytes);
+      return topicBytes >= maxUnreplicatedBytes || this.#exceedsLimit(write, plannedBytes);
     };
     const unprotected: EvictionCandidate[] = [];
     for (const candidate of candidates) {
@@ -354,60 +397,6 @@ export class MemoryLimit {
       ? 0
       : maxBytes / topic.partitions.length;
     if (shouldRollEarly(log, bytes, expectedBytes)) this.#options.topics.roll(leader);
-  }
-
-  #getGrowthBytes(topicId: string): number {
-    return this.#options.diskBudget?.getGrowthBytes(topicId) ?? 0;
-  }
-
-  /** Stops the growth of a large topic on an almost full disk. Returns the reason for a rejection. */
-  #limitGrowth(leader: Partition, bytes: number, now: number): string | undefined {
-    const { topic, log } = leader;
-    this.#growthRejections.delete(topic.id);
-    const isUnlimited = hasUnlimitedRetention(log.configs);
-    const allowedBytes = isUnlimited ? maxGrowthBytes : this.#maxUntrimmedGrowthBytes;
-    if (this.#getGrowthBytes(topic.id) <= allowedBytes) return undefined;
-    if (!isUnlimited) {
-      this.#evictor.overdueBytes += bytes;
-      this.#evictGrowth(topic.id, now);
-      if (this.#getGrowthBytes(topic.id) <= this.#getMaxPendingGrowthBytes(topic.id)) return undefined;
-    }
-    const describe = (): string =>
-      describeFullDisk(topic.name, log.configs, this.#growthGroups.get(topic.id));
-    const reason = describe();
-    const isCurrent = (): boolean => describe() === reason;
-    this.#growthRejections.set(topic.id, { reason, isCurrent });
-    return [reason, ...describeOpenTransaction([leader])].join(' ');
-  }
-
-  /** A group can lag for long while every replica grows, so its topic gets only a part of the free space. */
-  #getMaxPendingGrowthBytes(topicId: string): number {
-    if (this.#growthGroups.get(topicId) === undefined) return maxUnreplicatedGrowthBytes;
-    return Math.max(maxGrowthBytes, (this.#options.diskBudget?.lowFreeBytes ?? 0) / 8);
-  }
-
-  /** Evicts no more than the topic has grown, because another program may have filled the disk. */
-  #evictGrowth(topicId: string, now: number): void {
-    if (now < this.#nextGrowthSearchMs) return;
-    const topics = this.#measure();
-    const topic = topics.find(({ id }) => id === topicId);
-    if (topic === undefined) return;
-    const positions = findGroupPositions(this.#options.topics.runningBrokers, topics, now);
-    this.#growthGroups.set(topicId, findLaggingGroup(topic, positions));
-    this.#evictor.evictWhile(
-      listEvictionCandidates(topic, this.#arrivals, positions),
-      ({ sizeBytes }, plannedBytes) => plannedBytes + sizeBytes <= this.#getGrowthBytes(topicId),
-      'freeSpace',
-    );
-    if (this.#getGrowthBytes(topicId) > this.#maxUntrimmedGrowthBytes)
-      this.#nextGrowthSearchMs = now + searchPauseMs;
-  }
-
-  *#listRejectionReasons(): Generator<string> {
-    if (this.#rejectedBytes !== undefined && this.#needsEviction(0)) yield this.#describeFullCluster();
-    for (const [topicId, { reason, isCurrent }] of this.#growthRejections) {
-      if (this.#getGrowthBytes(topicId) > maxGrowthBytes && isCurrent()) yield reason;
-    }
   }
 
   #describeFullCluster(): string {

@@ -12,7 +12,7 @@ import type { RequestTrace } from '../broker/clusterObserver.ts';
 import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
 import type { GroupEvent } from '../broker/group/groupEvents.ts';
 import type { ClientHeldEvent, ConsumerHold } from '../broker/hold/clientHold.ts';
-import type { MemoryUsage } from '../broker/memoryLimit.ts';
+import type { MemoryUsage } from '../broker/memoryUsage.ts';
 import type { PartitionReplicas } from '../broker/replica/partitionReplicas.ts';
 import type { ClientList, PublisherList } from '../diagnosis/clientList.ts';
 import type { PartitionMessageCount } from '../diagnosis/clusterState.ts';

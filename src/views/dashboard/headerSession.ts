@@ -1,10 +1,17 @@
 /** Reports the conditions of an Eddy cluster that affect every view, for the header of the dashboard. */
+import type { LimitStatus } from '../../base/limitStatus.ts';
 import type { Fault, NodeStatus } from '../../cluster/server/control.ts';
 import type { NodeControl, ServiceStatus } from '../../services/clusters/embedded/clusterControl.ts';
 import type { DashboardFrame, ViewSession } from './viewSession.ts';
 
 /** The page words each kind in `webview/frame/headerNotices.ts`. */
-export type HeaderNotice = FaultNotice;
+export type HeaderNotice = FaultNotice | WritesNotice;
+
+/** The limit slows or rejects writes. */
+interface WritesNotice {
+  readonly kind: 'writes';
+  readonly status: LimitStatus;
+}
 
 export interface FaultNotice {
   readonly kind: 'faults';
@@ -54,7 +61,13 @@ export class HeaderSession implements ViewSession {
 
 function listNotices(status: ServiceStatus | undefined): readonly HeaderNotice[] {
   if (status === undefined) return [];
-  return [findFaults(status)].filter((notice) => notice !== undefined);
+  return [findLimitedWrites(status), findFaults(status)].filter((notice) => notice !== undefined);
+}
+
+function findLimitedWrites({ memory }: ServiceStatus): WritesNotice | undefined {
+  const { limitBytes = 0, throttledTopics = [], rejectionReasons = [] } = memory ?? {};
+  if (throttledTopics.length === 0 && rejectionReasons.length === 0) return undefined;
+  return { kind: 'writes', status: { limitBytes, throttledTopics, rejectionReasons } };
 }
 
 function findFaults({ nodes, schemaRegistry }: ServiceStatus): FaultNotice | undefined {

@@ -10,7 +10,7 @@ import type { ClientSummary } from '../../cluster/diagnosis/clientList.ts';
 import type { NodeStatus } from '../../cluster/server/control.ts';
 import { isUserTopic } from '../../formats/naming/derivedTopics.ts';
 import { type ClusterStatus, getServiceStatus } from '../../services/clusters/embedded/clusterStatus.ts';
-import { formatFullLabel, formatMemoryUsage } from '../../services/clusters/embedded/describeUsage.ts';
+import { formatMemoryUsage } from '../../services/clusters/embedded/describeUsage.ts';
 import type { SecuritySettings } from '../../services/clusters/embedded/embeddedSecurity.ts';
 import { hasAnyFault, hasFault } from '../../services/clusters/embedded/hasFault.ts';
 import { hasRunningMajority } from '../../services/clusters/embedded/majority.ts';
@@ -29,6 +29,7 @@ import type { ConfigOwner } from './configOwner.ts';
 import { diskSizeNodes } from './diskSizeNodes.ts';
 import { withFindings } from './findingItems.ts';
 import { asOfText, joinLabels } from './labels.ts';
+import { limitNodes } from './limitNodes.ts';
 import { markFolderProblems } from './markFolderProblems.ts';
 import { addMessageCounts } from './messageCounts.ts';
 import { nextStepNodes } from './nextSteps.ts';
@@ -265,8 +266,7 @@ function clusterChildren(
         unreachableBrokers: new Set(
           cluster.brokers.flatMap(({ id, unreachable }) => (unreachable ? [id] : [])),
         ),
-        memory:
-          state.remote === undefined && state.status.kind === 'running' ? state.status.memory : undefined,
+        memory: state.remote === undefined ? getServiceStatus(state.status).memory : undefined,
         streamsTopics: state.streamsTopics,
         viewOptions: state.viewOptions,
         configs: (owner) => state.configs(owner),
@@ -316,7 +316,6 @@ function clusterNode(
     faultyBrokersText(faultyBrokerCount, l10n),
     services.schemaRegistry?.isUnavailable ? l10n.t('registry unavailable') : undefined,
     status.bootstrapServers[0],
-    memory && formatFullLabel(memory, l10n),
   ]);
   return {
     id: 'cluster',
@@ -337,6 +336,7 @@ function clusterNode(
       accessibilityLabel: joinLabels([label, description]),
     },
     children: [
+      ...limitNodes(services.memory, l10n),
       ...pendingChangeNodes(state.pendingChanges, l10n),
       ...(attached?.sharesData ? [] : unusedDataRows(attached?.savedData ?? [], l10n)),
       ...clusterChildren(state, snapshot, services.nodes, l10n),

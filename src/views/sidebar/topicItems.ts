@@ -4,12 +4,12 @@
  */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import type { LimitStatus } from '../../base/limitStatus.ts';
 import { partitionKey, toPartitionKey } from '../../base/topicPartition.ts';
 import type { PartitionReassignmentInfo } from '../../client/adminService.ts';
 import { type GroupOfTopic, groupsByTopic } from '../../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionInfo, TopicInfo } from '../../client/model.ts';
 import { needsAttention } from '../../cluster/diagnosis/progress/needsAttention.ts';
-import type { MemoryStatus } from '../../cluster/server/control.ts';
 import { type ClusterSnapshot, withLastWarning } from '../../services/clusters/live/clusterSnapshot.ts';
 import type { BlockedPartition } from '../../services/clusters/live/openTransactions.ts';
 import { type ConfigsResult, configsNode } from './configItems.ts';
@@ -65,7 +65,7 @@ export interface TopicsInput {
   /** The IDs of unreachable brokers. The metadata may still list them as leaders. */
   readonly unreachableBrokers: ReadonlySet<number>;
   /** Undefined unless this window runs the cluster. */
-  readonly memory: MemoryStatus | undefined;
+  readonly memory: LimitStatus | undefined;
   readonly streamsTopics: StreamsTopics;
   readonly viewOptions: TreeViewOptions;
   /** True if the project neither follows nor configures a naming convention. */

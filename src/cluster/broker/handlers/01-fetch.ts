@@ -41,7 +41,8 @@ export const fetch = handler({
     }
     const { session } = openResult;
     const { epoch } = session;
-    broker.consumerFetches.record(context, session);
+    if (session.replicaId < 0)
+      broker.consumerFetches.record(context, request, broker.image, broker.timers.now);
     const read = new FetchRead(broker, request, session, {
       maxBytes: Math.min(request.maxBytes, broker.quotaManager.maxBurstBytes(context)),
       includesLeaderHints: context.apiVersion >= leaderHintVersion,

@@ -1,9 +1,10 @@
 /**
  * Decides when to report the cluster's memory usage. It adds a log line for low disk space, for each trimmed
- * topic, and when writes start or stop being rejected. It does no I/O and reads no clock.
+ * topic, and when writes are slowed or rejected. It does no I/O and reads no clock.
  */
-import type { TrimmedTopic } from '../../broker/evictor.ts';
-import type { MemoryUsage } from '../../broker/memoryLimit.ts';
+import { isDeepStrictEqual } from 'node:util';
+import type { TrimmedTopic } from '../../../base/limitStatus.ts';
+import type { MemoryUsage } from '../../broker/memoryUsage.ts';
 
 const mebibyte = 1024 * 1024;
 /** The minimum time between two reports. Changes of less than 1 MiB are not reported. */
@@ -56,6 +57,12 @@ function* describeEffects(usage: MemoryUsage, last: MemoryUsage | undefined): Ge
     const reason = cause === 'freeSpace' ? 'disk: almost full' : limitText;
     yield `${reason}; the oldest messages are now deleted from ${name}`;
   }
+  for (const { name, groupId, rejectionReason } of usage.throttledTopics ?? []) {
+    if (rejectionReason !== undefined || last?.throttledTopics?.some((topic) => topic.name === name))
+      continue;
+    const cause = groupId === undefined ? 'a group coordinator is available' : `the group ${groupId} commits`;
+    yield `${usageText}; writes to ${name} are slowed until ${cause}`;
+  }
   for (const reason of usage.rejectionReasons ?? []) {
     if (!last?.rejectionReasons?.includes(reason)) yield `${usageText}; producers get errors: ${reason}`;
   }
@@ -73,6 +80,7 @@ function listNewlyTrimmed(
 function isUnchanged(usage: MemoryUsage, lastReported: MemoryUsage): boolean {
   return (
     usage.refusing === lastReported.refusing &&
+    isDeepStrictEqual(usage.throttledTopics, lastReported.throttledTopics) &&
     usage.trimmedTopics?.length === lastReported.trimmedTopics?.length &&
     (usage.lowFreeBytes === undefined) === (lastReported.lowFreeBytes === undefined) &&
     Math.abs(usage.heldBytes - lastReported.heldBytes) < mebibyte &&

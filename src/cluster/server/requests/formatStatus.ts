@@ -1,8 +1,10 @@
 /** Formats the status of a cluster for the command line. */
 import { formatSize } from '../../../base/formatSize.ts';
+import { englishLocalizer } from '../../../base/localizer.ts';
 import { escapeUnprintable } from '../../../base/textWidth.ts';
 import { formatFault } from '../../../formats/faults/faultSyntax.ts';
 import type { NetworkFault } from '../../broker/faultInjectingNetwork.ts';
+import { describeLosses, listLimitLines } from '../../diagnosis/describeLimitStatus.ts';
 import type { MemoryStatus, StatusResponse } from '../control.ts';
 
 export function formatStatus(status: Pick<StatusResponse, 'nodes' | 'memory' | 'schemaRegistry'>): string {
@@ -17,7 +19,12 @@ export function formatStatus(status: Pick<StatusResponse, 'nodes' | 'memory' | '
     `limit=${limitBytes} held=${heldBytes} dropped=${droppedBytes} refusing=${refusing ? 'yes' : 'no'}`,
   ];
   const registry = status.schemaRegistry?.isUnavailable === true ? ['registry unavailable'] : [];
-  return `${[...nodes.map(escapeUnprintable), ...registry, memory.join(' ')].join('\n')}\n${formatDiskUsage(status.memory)}`;
+  return `${[...nodes.map(escapeUnprintable), ...registry, memory.join(' ')].join('\n')}\n${formatDiskUsage(status.memory)}${formatLimitNotes(status.memory)}`;
+}
+
+function formatLimitNotes(memory: MemoryStatus): string {
+  const losses = (memory.trimmedTopics ?? []).flatMap((topic) => describeLosses(topic, englishLocalizer));
+  return [...listLimitLines(memory), ...losses].map((line) => `note: ${escapeUnprintable(line)}\n`).join('');
 }
 
 /** Returns one line, or an empty string for a cluster in memory. */

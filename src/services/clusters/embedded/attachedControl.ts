@@ -6,6 +6,7 @@
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { errorMessage } from '../../../base/errors.ts';
+import type { LimitStatus } from '../../../base/limitStatus.ts';
 import { Poller } from '../../../base/poller.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
@@ -40,7 +41,7 @@ export class AttachedControl implements ClusterControl {
   readonly #service: Pick<ClusterService, 'eddy'>;
   readonly #listener: ControlListener;
   readonly #poller = new Poller(() => inBackground(() => this.#poll()));
-  #status: ServiceStatus = { nodes: [], schemaRegistry: undefined, project: undefined };
+  #status: ServiceStatus = { nodes: [], schemaRegistry: undefined, memory: undefined, project: undefined };
   #requestCounts: readonly number[] | undefined;
   #nextReplicaQueryMs = 0;
   #isFailing = false;
@@ -59,6 +60,10 @@ export class AttachedControl implements ClusterControl {
 
   get schemaRegistry(): RegistryStatus | undefined {
     return this.#status.schemaRegistry;
+  }
+
+  get memory(): LimitStatus | undefined {
+    return this.#status.memory;
   }
 
   get project(): ServiceStatus['project'] {
@@ -132,7 +137,8 @@ export class AttachedControl implements ClusterControl {
       const status = await (await this.#service.eddy())?.request({ type: 'status' }, 'status');
       const { folder } = await findClusterOwner(status?.origin?.clusterFile, undefined);
       const project = folder === undefined ? undefined : { name: basename(folder), folder };
-      const next = { nodes: status?.nodes ?? [], schemaRegistry: status?.schemaRegistry, project };
+      const memory = status && toLimitStatus(status.memory);
+      const next = { nodes: status?.nodes ?? [], schemaRegistry: status?.schemaRegistry, memory, project };
       this.#isFailing = false;
       this.#requestCounts = status?.requests;
       if (!this.#isDisposed && !isDeepStrictEqual(next, this.#status)) {
@@ -148,4 +154,10 @@ export class AttachedControl implements ClusterControl {
       return false;
     }
   }
+}
+
+/** Omits the sizes, which would make every poll a change. */
+function toLimitStatus(memory: LimitStatus): LimitStatus {
+  const { limitBytes, trimmedTopics = [], throttledTopics = [], rejectionReasons = [] } = memory;
+  return { limitBytes, trimmedTopics, throttledTopics, rejectionReasons };
 }

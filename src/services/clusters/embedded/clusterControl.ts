@@ -1,4 +1,5 @@
 /** The functions that views can use on any local Eddy cluster, whichever process runs it. */
+import type { LimitStatus } from '../../../base/limitStatus.ts';
 import type { ClientList } from '../../../cluster/diagnosis/clientList.ts';
 import type {
   MessagePosition,
@@ -12,6 +13,7 @@ import type {
 export interface ServiceStatus {
   readonly nodes: readonly NodeStatus[];
   readonly schemaRegistry?: RegistryStatus | undefined;
+  readonly memory?: LimitStatus | undefined;
   /** The project that runs an attached cluster. It is unknown without a cluster file. */
   readonly project?: { readonly name: string; readonly folder: string } | undefined;
 }

@@ -5,7 +5,7 @@ import type { MemoryStatus, NodeStatus, RegistryStatus } from '../../../cluster/
 import type { SavedCluster } from '../../savedClusters/savedCluster.ts';
 import type { AttachedCluster } from './attachedClusterMonitor.ts';
 import type { ServiceStatus } from './clusterControl.ts';
-import { formatMemoryUsage } from './describeUsage.ts';
+import { formatMemoryUsage, isFull } from './describeUsage.ts';
 import { hasFault } from './hasFault.ts';
 import { hasRunningMajority } from './majority.ts';
 import type { SavedData } from './savedDataStore.ts';
@@ -171,7 +171,7 @@ function runningView(
     const text = l10n.t('Kafka: {0} of {1} brokers', runningCount, nodes.length);
     return { text: `$(warning) ${text}`, tooltip, severity: 'warning' };
   }
-  if (memory?.refusing === true) {
+  if (memory !== undefined && isFull(memory)) {
     const text =
       memory.limitCause === undefined ? l10n.t('Kafka: memory full') : l10n.t('Kafka: storage full');
     return { text: `$(warning) ${text}`, tooltip, severity: 'warning' };

@@ -1,6 +1,8 @@
 /** The texts about the size of the local cluster and its limit. Pure. */
 import { formatSize } from '../../../base/formatSize.ts';
+import type { LimitStatus } from '../../../base/limitStatus.ts';
 import type { Localizer } from '../../../base/localizer.ts';
+import { describeLosses, listFullReasons } from '../../../cluster/diagnosis/describeLimitStatus.ts';
 import type { MemoryStatus } from '../../../cluster/server/control.ts';
 
 type TrimCause = NonNullable<MemoryStatus['trimmedTopics']>[number]['cause'];
@@ -15,7 +17,7 @@ export function formatMemoryUsage(memory: MemoryStatus, l10n: Localizer): string
     const usage = l10n.t('Messages on disk: {0} of {1} MiB, counting replicas once.', used, limit);
     return [usage, ...describeDiskState(memory, l10n)].join(' ');
   }
-  if (memory.refusing)
+  if (isFull(memory))
     return l10n.t(
       'Memory: {0} of {1} MiB. Memory is full, and producers get errors. Delete topics or messages to free space.',
       used,
@@ -29,14 +31,13 @@ export function formatMemoryUsage(memory: MemoryStatus, l10n: Localizer): string
 function* describeDiskState(memory: MemoryStatus, l10n: Localizer): Generator<string> {
   const warning = describeLowSpace(memory, l10n);
   if (warning !== undefined) yield warning;
-  if (memory.refusing) yield l10n.t('Producers get errors. Delete topics or messages to free space.');
+  if (isFull(memory)) yield l10n.t('Producers get errors. Delete topics or messages to free space.');
   else if (memory.droppedBytes > 0) yield l10n.t('The oldest messages were deleted to free space.');
 }
 
-/** Returns a label while producers are rejected. */
-export function formatFullLabel({ refusing, limitCause }: MemoryStatus, l10n: Localizer): string | undefined {
-  if (!refusing) return undefined;
-  return limitCause === undefined ? l10n.t('memory full') : l10n.t('storage full');
+/** Returns true while producers are rejected for another reason than the backlog of their topic. */
+export function isFull(status: LimitStatus): boolean {
+  return listFullReasons(status).length > 0;
 }
 
 /** Returns undefined if the disk has enough free space. */
@@ -49,16 +50,16 @@ function describeLowSpace(memory: MemoryStatus, l10n: Localizer): string | undef
 /** Returns undefined if no limit has deleted messages of the topic. */
 export function describeTrimmedTopic(
   topic: string | undefined,
-  memory: MemoryStatus,
+  memory: LimitStatus,
   l10n: Localizer,
 ): string | undefined {
   const trimmed = memory.trimmedTopics?.find(({ name }) => name === topic);
   if (trimmed === undefined) return undefined;
   const effect = l10n.t('Eddy deleted the oldest messages of the topic "{0}".', trimmed.name);
-  return `${effect} ${describeLimit(trimmed.cause, memory, l10n)}`;
+  return [effect, describeLimit(trimmed.cause, memory, l10n), ...describeLosses(trimmed, l10n)].join(' ');
 }
 
-function describeLimit(cause: TrimCause, { limitBytes }: MemoryStatus, l10n: Localizer): string {
+function describeLimit(cause: TrimCause, { limitBytes }: LimitStatus, l10n: Localizer): string {
   if (cause === 'freeSpace') return l10n.t('Large topics stop growing while the disk is almost full.');
   if (cause === 'diskLimit')
     return l10n.t('The cluster was near its disk limit of {0}.', formatSize(limitBytes));

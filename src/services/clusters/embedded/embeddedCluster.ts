@@ -87,6 +87,7 @@ export class EmbeddedCluster {
     return {
       nodes: this.#state.nodes,
       schemaRegistry: this.#state.schemaRegistry,
+      memory: this.#state.memory,
       events: this.events,
       clients: this.#clients,
       changeNode: (request) => this.changeNode(request),

@@ -15,6 +15,28 @@ describe('describeLimits', () => {
     assert.deepEqual(await describeLimits({ eddy: async () => undefined }), []);
   });
 
+  it('names the topic, the group and the remedies of slowed and rejected writes', async () => {
+    const throttledTopics = [
+      { name: 'orders', groupId: 'billing' },
+      { name: 'clicks', rejectionReason: 'No room.' },
+    ];
+    const notes = await describeStatus({ throttledTopics, rejectionReasons: ['No room.'] });
+    assert.equal(notes.length, 2);
+    assert.match(
+      notes[0] ?? '',
+      /^Writes to orders are slowed\. .*billing.*catch up.*deletes unread messages\.$/,
+    );
+    assert.match(notes[1] ?? '', /^Writes to clicks are rejected\. .*Start the stopped brokers\.$/);
+  });
+
+  it('names the first five groups that lost messages', async () => {
+    const losses = Array.from({ length: 7 }, (_, index) => ({ groupId: `try${index}`, count: 40 }));
+    const [note] = await describeStatus({
+      trimmedTopics: [{ name: 'clicks', droppedBytes: 1, cause: 'memoryLimit', losses }],
+    });
+    assert.match(note ?? '', /group try4 committed them: 40\. Other groups that lost messages: 2\.$/);
+  });
+
   it('reports low space, each trimmed topic and rejected writes', async () => {
     const notes = await describeStatus({
       lowFreeBytes: 2 ** 30,

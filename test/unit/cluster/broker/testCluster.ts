@@ -43,7 +43,7 @@ const defaultConfigs = {
 };
 
 export interface TestClusterOptions
-  extends Pick<ClusterOptions, 'memory' | 'saslMechanisms' | 'describeListeners'> {
+  extends Pick<ClusterOptions, 'memory' | 'saslMechanisms' | 'describeListeners' | 'listFormerConsumers'> {
   readonly nodes?: number;
   readonly configs?: Readonly<Record<string, string>>;
   readonly seed?: number;
@@ -91,6 +91,7 @@ export class TestCluster {
       diskBudget: options.diskBudget,
       saslMechanisms: options.saslMechanisms ?? [],
       describeListeners: options.describeListeners,
+      listFormerConsumers: () => options.listFormerConsumers?.() ?? [],
       processingClockMs: options.processingClockMs,
     });
   }
@@ -215,6 +216,7 @@ export class TestClient {
   readonly received: Buffer[] = [];
   readonly raw: Buffer[] = [];
   closed: string | undefined;
+  clientId = 'test';
 
   constructor(test: TestCluster, nodeId: number, client: Partial<ConnectedClient> = {}) {
     this.#test = test;
@@ -263,7 +265,9 @@ export class TestClient {
     const correlationId = this.#correlationId++;
     let decoded: Decoded<A['response']> | undefined;
     const { received } = this;
-    this.send(Buffer.concat(encodeRequestFrame(api, version, { correlationId, clientId: 'test' }, body)));
+    this.send(
+      Buffer.concat(encodeRequestFrame(api, version, { correlationId, clientId: this.clientId }, body)),
+    );
     return {
       get response() {
         const index = received.findIndex((frame) => frame.readInt32BE(0) === correlationId);

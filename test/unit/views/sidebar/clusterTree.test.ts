@@ -343,7 +343,7 @@ describe('cluster tree', () => {
     assert.match(node('cluster', roots).view.description ?? '', /^2 faulty brokers/);
   });
 
-  it('shows memory usage in the tooltip, and in the row when memory is full', () => {
+  it('shows memory usage in the tooltip, and a row when memory is full', () => {
     const limitBytes = 64 * 1024 * 1024;
     const memory = { logBytes: 0, residentBytes: 0, limitBytes, heldBytes: limitBytes, droppedBytes: 0 };
     const normal = node(
@@ -352,12 +352,13 @@ describe('cluster tree', () => {
     );
     assert.match(normal.view.tooltip ?? '', /\nMemory: 64 of 64 MiB$/);
     assert.equal(normal.view.description, '127.0.0.1:9092');
+    const rejectionReasons = ['The largest topic, ledger, has unlimited retention.'];
     const full = node(
       'cluster',
-      buildTree({ status: { ...running, memory: { ...memory, refusing: true } } }),
+      buildTree({ status: { ...running, memory: { ...memory, refusing: true, rejectionReasons } } }),
     );
-    assert.equal(full.view.description, '127.0.0.1:9092 · memory full');
-    assert.match(full.view.accessibilityLabel, /memory full/);
+    assert.equal(full.children[0]?.view.label, 'The cluster rejects writes');
+    assert.match(full.children[0]?.view.tooltip ?? '', /ledger/);
     assert.match(full.view.tooltip ?? '', /Memory is full, and producers get errors\./);
   });
 

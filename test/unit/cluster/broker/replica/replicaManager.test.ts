@@ -45,6 +45,8 @@ class TestLeader {
       image: this.image,
       purgatory: new Purgatory(this.timers),
       memoryLimit: new MemoryLimit({
+        listFormerConsumers: () => [],
+        now: () => 0,
         limitBytes: Infinity,
         memory: new LogMemory(),
         topics: new StoredTopics(() => []),

@@ -2,7 +2,7 @@
  * Tests memory reporting: a log line when a condition starts or ends, and an update when the usage changes.
  */
 import assert from 'node:assert/strict';
-import type { MemoryUsage } from '../../../../../src/cluster/broker/memoryLimit.ts';
+import type { MemoryUsage } from '../../../../../src/cluster/broker/memoryUsage.ts';
 import { MemoryMonitor } from '../../../../../src/cluster/server/events/memoryMonitor.ts';
 
 const mebibyte = 1024 * 1024;

@@ -80,7 +80,10 @@ describe('status bar', () => {
   });
 
   it('warns while producers are rejected because memory is full', () => {
-    const view = statusBarView(withMemory({ droppedBytes: 1, refusing: true }), l10n);
+    const view = statusBarView(
+      withMemory({ droppedBytes: 1, refusing: true, rejectionReasons: ['Full.'] }),
+      l10n,
+    );
     assert.deepEqual([view.text, view.severity], ['$(warning) Kafka: memory full', 'warning']);
     assert.match(view.tooltip, /Memory: .*producers get errors/i);
   });

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { englishLocalizer as l10n } from '../../../../../src/base/localizer.ts';
 import {
   describeTrimmedTopic,
-  formatFullLabel,
   formatMemoryUsage,
 } from '../../../../../src/services/clusters/embedded/describeUsage.ts';
 
@@ -19,9 +18,11 @@ const inMemory = {
 const onDisk = { ...inMemory, diskBytes: 3 * gibibyte, limitCause: 'diskLimit' } as const;
 
 describe('the texts about the usage', () => {
-  it('show a full cluster in the row, and the limit in the tooltip', () => {
-    assert.equal(formatFullLabel(inMemory, l10n), undefined);
-    assert.equal(formatFullLabel({ ...onDisk, refusing: true }, l10n), 'storage full');
+  it('show the limit, and a full cluster unless only a backlog is rejected', () => {
+    const full = { ...inMemory, refusing: true, rejectionReasons: ['No room.'] };
+    assert.match(formatMemoryUsage(full, l10n), /Memory is full/);
+    const throttledTopics = [{ name: 'load', groupId: 'billing', rejectionReason: 'No room.' }];
+    assert.equal(formatMemoryUsage({ ...full, throttledTopics }, l10n), 'Memory: 1024 of 2048 MiB');
     assert.match(formatMemoryUsage(onDisk, l10n), /on disk: 1024 of 2048 MiB/);
   });
 

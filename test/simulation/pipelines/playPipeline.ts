@@ -1,0 +1,190 @@
+/** Generates a pipeline with bystanders from a seed, runs a load through it, and records what the checkers need. */
+import type { MemoryUsage } from '../../../src/cluster/broker/memoryUsage.ts';
+import { limitBytes, PipelineCluster, type Program } from './pipelineCluster.ts';
+import { messageBytes, PipelineProducer } from './pipelineProducer.ts';
+import { PipelineStage, repartitionTopic, type StageOptions } from './pipelineStage.ts';
+
+export interface PipelineHistory {
+  /** The generated choices, for a failure's message. */
+  readonly description: string;
+  readonly hasFinished: boolean;
+  readonly hasKills: boolean;
+  readonly producers: readonly PipelineProducer[];
+  /** A load test without a consumer, and a service whose group keeps up. */
+  readonly bystanders: readonly PipelineProducer[];
+  /** The producer whose group is stuck or suspended, if there is one. */
+  readonly blocked: PipelineProducer | undefined;
+  /** The partitions whose log start has passed the commit of a running group. */
+  readonly losses: readonly string[];
+  readonly isFixtureTrimmed: boolean;
+  readonly maxHeldBytes: number;
+  /** The reports of slowed topics, as `topic group`. */
+  readonly reports: ReadonlySet<string>;
+  readonly lastUsage: MemoryUsage;
+}
+
+const mebibyte = 2 ** 20;
+const loadCount = (3 * limitBytes) / messageBytes;
+const longSessionMs = 1_800_000;
+
+export function playPipeline(place: 'in memory' | 'on disk', seed: number): PipelineHistory {
+  const cluster = new PipelineCluster(place, seed);
+  const shape = cluster.pick('chain', 'chain', 'repartition');
+  const isPrefilled = cluster.random() < 0.3;
+  const neighbour = isPrefilled ? 'none' : cluster.pick('none', 'stuck', 'suspended');
+  const hasKills = cluster.random() < 0.4;
+  const topics = ['in', 'first', 'second', 'out', 'fixture', 'metrics', 'calls', 'blocked'];
+  for (const topic of topics) cluster.createTopic(topic);
+  cluster.createTopic(repartitionTopic, { 'retention.ms': '-1' });
+  const source = new PipelineProducer(cluster, 'in');
+  fill(cluster, new PipelineProducer(cluster, 'fixture'), limitBytes / 32);
+  if (isPrefilled) fill(cluster, source, limitBytes);
+
+  const stages = (shape === 'chain' ? planChain(cluster) : planRepartition(cluster)).map(
+    (options) => new PipelineStage(cluster, options),
+  );
+  const others = [new PipelineStage(cluster, planReader('api', 'calls', longSessionMs))];
+  if (neighbour !== 'none')
+    others.push(
+      new PipelineStage(
+        cluster,
+        planReader('billing', 'blocked', neighbour === 'stuck' ? longSessionMs : 6_000),
+      ),
+    );
+  const allStages = [...stages, ...others];
+  cluster.run(() => allStages.every(({ hasJoined }) => hasJoined), 60_000);
+
+  const bystanders = [
+    new PipelineProducer(cluster, 'metrics'),
+    new PipelineProducer(cluster, 'calls'),
+  ] as const;
+  cluster.start(sendSteadily(cluster, bystanders[0], 8));
+  cluster.start(sendSteadily(cluster, bystanders[1], 1));
+  const blocked = others[1] && new PipelineProducer(cluster, 'blocked');
+  if (others[1] !== undefined) others[1].isSuspended = true;
+  if (blocked !== undefined) cluster.start(blocked.send(Number.POSITIVE_INFINITY, mebibyte));
+  cluster.start(source.send(loadCount, mebibyte));
+  if (hasKills) cluster.start(killBrokers(cluster));
+  const observed = { losses: new Set<string>(), reports: new Set<string>(), maxHeldBytes: 0 };
+  cluster.start(observe(cluster, allStages, observed));
+
+  const outputs = stages.flatMap(({ options }) => options.routes.flatMap(({ output }) => output ?? []));
+  const producers = [source, ...outputs];
+  const endCount = source.acknowledgedCount + loadCount;
+  const hasCaughtUp = (stage: PipelineStage): boolean =>
+    stage.positions.every(
+      ({ topic, partition, offset }) =>
+        offset >= (cluster.findLeader(topic, partition)?.log.logEndOffset ?? Infinity) - 1,
+    );
+  const isDone = (): boolean =>
+    source.acknowledgedCount === endCount &&
+    producers.every(({ bufferedCount }) => bufferedCount === 0) &&
+    stages.every(hasCaughtUp) &&
+    (blocked === undefined || blocked.rejections.length > 0);
+  const hasFailed = (): boolean => producers.some(({ rejections }) => rejections.length > 0);
+  cluster.run(() => isDone() || hasFailed(), 3_600_000);
+  const plans = stages.map(({ options: { routes, ...options } }) => ({
+    ...options,
+    transactional: routes[0]?.output?.transactionalId,
+  }));
+  return {
+    description: JSON.stringify({ shape, isPrefilled, neighbour, hasKills, plans }),
+    hasFinished: isDone(),
+    hasKills,
+    producers,
+    bystanders,
+    blocked,
+    ...observed,
+    losses: [...observed.losses],
+    isFixtureTrimmed: (cluster.findLeader('fixture', 0)?.log.logStartOffset ?? 0) > 0,
+    lastUsage: cluster.test.cluster.memoryLimit.usage,
+  };
+}
+
+function planChain(cluster: PipelineCluster): readonly StageOptions[] {
+  const inputs = ['in', 'first', 'second'].slice(0, cluster.pick(1, 2, 3));
+  return inputs.map((input, index) => ({
+    groupId: `${input}-reader`,
+    routes: [
+      { input, output: new PipelineProducer(cluster, inputs[index + 1] ?? 'out', cluster.random() < 0.3) },
+    ],
+    commitIntervalMs: cluster.pick(100, 5_000, 30_000),
+    bytesPerSecond: cluster.pick(mebibyte / 4, mebibyte, 8 * mebibyte),
+    bufferBytes: cluster.pick(messageBytes * 4, limitBytes / 16, limitBytes / 4),
+    sessionTimeoutMs: longSessionMs,
+  }));
+}
+
+/** One group reads its own output, so only its commit can shrink either backlog. */
+function planRepartition(cluster: PipelineCluster): readonly StageOptions[] {
+  const routes = [
+    { input: 'in', output: new PipelineProducer(cluster, repartitionTopic) },
+    { input: repartitionTopic, output: new PipelineProducer(cluster, 'out') },
+  ];
+  const bufferBytes = cluster.pick(limitBytes / 32, limitBytes / 8);
+  const bytesPerSecond = cluster.pick(mebibyte, 8 * mebibyte);
+  return [
+    {
+      groupId: 'streams',
+      routes,
+      commitIntervalMs: 30_000,
+      bytesPerSecond,
+      bufferBytes,
+      sessionTimeoutMs: longSessionMs,
+    },
+  ];
+}
+
+function planReader(groupId: string, input: string, sessionTimeoutMs: number): StageOptions {
+  return {
+    groupId,
+    routes: [{ input }],
+    commitIntervalMs: 2_000,
+    bytesPerSecond: mebibyte,
+    bufferBytes: 0,
+    sessionTimeoutMs,
+  };
+}
+
+function fill(cluster: PipelineCluster, producer: PipelineProducer, bytes: number): void {
+  cluster.start(producer.send(bytes / messageBytes, mebibyte));
+  cluster.run(() => producer.acknowledgedCount === bytes / messageBytes, 600_000);
+}
+
+function* sendSteadily(
+  cluster: PipelineCluster,
+  producer: PipelineProducer,
+  countPerSecond: number,
+): Program {
+  for (;;) {
+    yield* producer.send(countPerSecond, mebibyte);
+    yield* cluster.sleep(1_000);
+  }
+}
+
+function* killBrokers(cluster: PipelineCluster): Program {
+  for (;;) {
+    yield* cluster.sleep(10_000 + 80_000 * cluster.random());
+    const nodeId = cluster.pick(1, 2, 3);
+    cluster.test.cluster.killNode(nodeId);
+    yield* cluster.sleep(10_000 * cluster.random());
+    cluster.test.cluster.startNode(nodeId);
+  }
+}
+
+function* observe(
+  cluster: PipelineCluster,
+  stages: readonly PipelineStage[],
+  observed: { readonly losses: Set<string>; readonly reports: Set<string>; maxHeldBytes: number },
+): Program {
+  for (;;) {
+    for (const { topic, partition, committedOffset } of stages.flatMap(({ positions }) => positions)) {
+      const startOffset = cluster.findLeader(topic, partition)?.log.logStartOffset ?? 0;
+      if (startOffset > committedOffset) observed.losses.add(`${topic}-${partition}`);
+    }
+    const { heldBytes, throttledTopics = [] } = cluster.test.cluster.memoryLimit.usage;
+    observed.maxHeldBytes = Math.max(observed.maxHeldBytes, heldBytes);
+    for (const { name, groupId } of throttledTopics) observed.reports.add(`${name} ${groupId}`);
+    yield* cluster.sleep(100);
+  }
+}
