@@ -217,7 +217,7 @@ for (const place of ['in memory', 'on disk'] as const) {
         assert.equal(getEndOffset(), endOffset + 3);
       });
 
-      it('gives writers a quarter of what a commit frees, while the backlog is still too large', () => {
+      it('gives writers half of what a commit frees, while the backlog is still too large', () => {
         cluster.delete('load');
         cluster.create('load');
         member.leave();
@@ -228,9 +228,9 @@ for (const place of ['in memory', 'on disk'] as const) {
         late.commit(Math.floor(getEndOffset() / 4));
         cluster.test.advance(200);
         const startMs = cluster.test.now;
-        cluster.write('load', 0.6, 100_000);
+        cluster.write('load', 1.3, 100_000);
         assert.ok(cluster.test.now - startMs < 1_000);
-        cluster.write('load', 0.6, 100_000);
+        cluster.write('load', 0.8, 100_000);
         assert.ok(cluster.test.now - startMs >= 5_000);
       });
 

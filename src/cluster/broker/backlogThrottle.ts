@@ -24,8 +24,8 @@ const maxDelayMs = 5_000;
  * times out and retries. The rest below the ceiling is for other topics.
  */
 export const nearCeilingRatio = 19 / 16;
-/** Writers get this part of what a commit frees, so that they continue while the backlog shrinks. */
-const creditRatio = 1 / 4;
+/** Writers get this part of what a commit frees, so that their buffered messages do not expire. */
+const creditRatio = 1 / 2;
 /**
  * Kafka Streams commits every 30 s. A group that is later may be waiting for its own writes to a slowed
  * topic, because it flushes them before a commit. If its commit were not due yet, it would fill any new
