@@ -50,6 +50,8 @@ export interface ShapeFix extends ShapeText {
 /** A single message is no evidence of what the topic's consumers need. */
 export const minSampleSize = 2;
 const maxFieldWarnings = 5;
+/** Each unknown field is compared with all missing ones, for each message of a file. */
+const maxUnknownFields = 10;
 export const missingHeaderTemplate = 'The header {1} is missing, but the last {0} messages have it.';
 const keyFixTemplate = 'Use the key {0}';
 
@@ -232,7 +234,10 @@ function checkFields(value: Uint8Array, shape: TopicShape): readonly ShapeWarnin
   return [...checkFieldNames(fields, shape), ...checkFieldTypes(fields, shape)].slice(0, maxFieldWarnings);
 }
 
-/** A missing or an unknown field alone is often intended, so only a similar pair is reported. */
+/**
+ * A missing or an unknown field alone is often intended, so only a similar pair is reported. Names that
+ * differ only in their digits are no such pair, because the keys of a map are often dates or IDs.
+ */
 function checkFieldNames(
   fields: readonly JsonField[],
   { fieldPresence }: TopicShape,
@@ -243,28 +248,34 @@ function checkFieldNames(
   const missing = new Set(
     [...fieldPresence.keys()].filter((path) => fieldPresence.get(path) === 'all' && !present.has(path)),
   );
+  const namesByPath = new Map(unknown.map(({ path, name }) => [path, name]));
   const warnings: ShapeWarning[] = [];
-  for (const { path, name } of unknown) {
+  for (const [path, name] of [...namesByPath].slice(0, maxUnknownFields)) {
     const parent = path.slice(0, path.length - name.length);
     const siblings = [...missing].filter((other) => other.startsWith(parent));
     const similar = findSimilarName(
       name,
       siblings.map((other) => other.slice(parent.length)),
     )?.name;
-    if (similar === undefined) continue;
+    if (similar === undefined || similar.replace(/\d/g, '') === name.replace(/\d/g, '')) continue;
     missing.delete(parent + similar);
+    // The fix edits the text, so it cannot distinguish fields of the same name.
+    const isUnique = fields.every(
+      (field) => field.name !== name || field.path === path || field.path === `${path}[]`,
+    );
     warnings.push({
       field: 'value',
       template: 'The value has the field {0}, but the other messages have {1} instead.',
       values: [path, parent + similar],
-      fix: createRenameFix(name, similar),
+      fix: isUnique ? createRenameFix(name, similar, 'all') : undefined,
     });
   }
   return warnings;
 }
 
-export function createRenameFix(name: string, similar: string): ShapeFix {
-  const pattern = new RegExp(`${JSON.stringify(name).replace(/[^\w\s"]/g, '\\$&')}(?=\\s*:)`);
+export function createRenameFix(name: string, similar: string, scope: 'first' | 'all' = 'first'): ShapeFix {
+  const quoted = JSON.stringify(name).replace(/[^\w\s"]/g, '\\$&');
+  const pattern = new RegExp(`${quoted}(?=\\s*:)`, scope === 'all' ? 'g' : '');
   return {
     template: 'Change it to {0}',
     values: [similar],

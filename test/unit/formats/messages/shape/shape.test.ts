@@ -109,6 +109,32 @@ describe('a misspelt field', () => {
     for (const value of [{}, { total: 1 }, { price: 1, prices: [] }, { ntoe: 'a' }, { emial: 'c' }])
       assert.deepEqual(await compare(value), [], JSON.stringify(value));
   });
+
+  it('is not assumed for a name that differs only in a number', async () => {
+    const stock = (day: string) => ({ stock: { [day]: 1 } });
+    const shape = await load(
+      [0, 1].map((offset) => record(offset, { key: null, value: stock('2024-05-01') })),
+    );
+    assert.deepEqual(compareShape({ value: Buffer.from(JSON.stringify(stock('2024-05-02'))) }, shape), []);
+  });
+
+  it('is renamed in every item of an array, and never in another object', async () => {
+    const { example } = await load(orders);
+    const value = { items: Array.from({ length: 20 }, () => ({ cuont: 1 })), pirce: 1 };
+    const [warning, last] = await compare(value);
+    const fixed = warning?.fix?.apply({ ...example, value: JSON.stringify(value) });
+    assert.equal(fixed?.value, JSON.stringify(value).replaceAll('cuont', 'count'));
+    assert.equal(last?.values[0], 'pirce');
+    const [ambiguous] = await compare({ notes: { pirce: 'a' }, pirce: 1 });
+    assert.deepEqual([ambiguous?.values[0], ambiguous?.fix], ['pirce', undefined]);
+  });
+
+  it('is searched only among the first ten unknown fields', async () => {
+    const withUnknown = (length: number) =>
+      Object.fromEntries([...Array.from({ length }, (_, index) => [`extra${index}`, 1]), ['pirce', 1]]);
+    assert.equal((await compare(withUnknown(9))).length, 1);
+    assert.equal((await compare(withUnknown(10))).length, 0);
+  });
 });
 
 describe('the text null among JSON values', () => {
