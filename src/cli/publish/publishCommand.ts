@@ -160,6 +160,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       keepsPartition,
       usesCurrentTime: timestamp === 'now',
       retryHeaders: values['reset-retries'] ? 'removeWithFailure' : undefined,
+      addedHeaders: overrides.headers,
       l10n: englishLocalizer,
       produceOptions: { ...sendSettings, awaitsRecovery: true, signal: interrupt.signal },
       onWarning: printWarning,

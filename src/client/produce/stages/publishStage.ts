@@ -1,4 +1,5 @@
 /** The options of the publish pipeline, and the contract of its stages. */
+import type { RecordHeader } from '../../../formats/messages/message.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import type { ProduceOptions } from '../../clusterService.ts';
 import type { LineMessage } from '../input/messageReader.ts';
@@ -25,6 +26,8 @@ export interface PipelineOptions extends ComparedTopic {
    * `remove` leaves the headers about the failure to the caller. The other choices remove them too.
    */
   readonly retryHeaders?: 'remove' | 'removeWithFailure' | 'removeIfSentBack' | undefined;
+  /** The headers that the user adds to each message. They are never removed. */
+  readonly addedHeaders?: readonly RecordHeader[] | undefined;
   /**
    * By default, messages that differ from the topic's recent ones or from its subject get a warning. Pass
    * false only if the user has seen that comparison, or has turned it off.

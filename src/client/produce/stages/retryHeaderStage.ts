@@ -11,9 +11,11 @@ import type { PublishStage, StageContext } from './publishStage.ts';
 export function createRetryHeaderStage({
   topic,
   retryHeaders,
+  addedHeaders = [],
   l10n,
   onWarning,
-}: Pick<StageContext, 'topic' | 'retryHeaders' | 'l10n' | 'onWarning'>): PublishStage {
+}: Pick<StageContext, 'topic' | 'retryHeaders' | 'addedHeaders' | 'l10n' | 'onWarning'>): PublishStage {
+  const addedNames = new Set(addedHeaders.map(({ key }) => key));
   const isAffected = ({ headers }: LineMessage): boolean => {
     if (retryHeaders === 'removeWithFailure') return headers !== undefined;
     if (!headers?.some(isRetryHeader)) return false;
@@ -38,13 +40,18 @@ export function createRetryHeaderStage({
     }
     const keepsFailure = retryHeaders === 'remove';
     return batch.map((message) =>
-      isAffected(message) ? withoutRetryHeaders(message, keepsFailure) : message,
+      isAffected(message) ? withoutRetryHeaders(message, keepsFailure, addedNames) : message,
     );
   };
 }
 
-function withoutRetryHeaders(message: LineMessage, keepsFailure: boolean): LineMessage {
+function withoutRetryHeaders(
+  message: LineMessage,
+  keepsFailure: boolean,
+  addedNames: ReadonlySet<string>,
+): LineMessage {
   const { headers = [] } = message;
-  const failure = new Set(keepsFailure ? [] : listFailureHeaders(headers));
-  return { ...message, headers: headers.filter((header) => !isRetryHeader(header) && !failure.has(header)) };
+  const own = headers.filter(({ key }) => !addedNames.has(key));
+  const removed = new Set([...own.filter(isRetryHeader), ...(keepsFailure ? [] : listFailureHeaders(own))]);
+  return { ...message, headers: headers.filter((header) => !removed.has(header)) };
 }

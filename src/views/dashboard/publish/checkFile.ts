@@ -59,6 +59,7 @@ export function toPipelineOptions({ host, service, registry, topic }: FileTarget
     registry,
     topic,
     retryHeaders,
+    addedHeaders: options.headers,
     comparesShape,
     l10n: host.l10n,
     limits,

@@ -52,6 +52,21 @@ describe('publishing an export', () => {
     );
   });
 
+  it('keeps a header that the user has added, even if it is named like an error header', async () => {
+    const { messages } = await readInput('{"value":"v","headers":{"error":"late","reason":"replay"}}');
+    const [message] = await createRetryHeaderStage({
+      topic: 'orders',
+      l10n,
+      onWarning: () => {},
+      retryHeaders: 'removeWithFailure',
+      addedHeaders: [{ key: 'reason', value: Buffer.from('replay') }],
+    })(messages);
+    assert.deepEqual(
+      message?.headers?.map(({ key }) => key),
+      ['reason'],
+    );
+  });
+
   it('creates _schemas as a registry does, and only warns if that fails', async () => {
     const requests: NewTopic[] = [];
     const warnings: string[] = [];
