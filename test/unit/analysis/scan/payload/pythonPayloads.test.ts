@@ -232,6 +232,22 @@ async def process(stream): ...`;
       assert.deepEqual(await consume('class Row(Base): id = Column()', 'Row(**message.value)'), []);
     });
 
+    for (const [lookup, mark] of [
+      ['headers.get("tries")', '?'],
+      ['headers["tries"]', ''],
+    ])
+      it(`${mark ? 'does not require' : 'requires'} a header with a default after ${lookup}`, async () => {
+        const code = `def count_tries(headers):
+    raw = ${lookup}
+    if not raw:
+        return 0
+    return int(raw)
+for message in KafkaConsumer("orders", value_deserializer=json.loads):
+    count_tries(dict(message.headers))
+    Order(**message.value)`;
+        assert.match((await read(code)).join(), mark ? /header tries\?:/ : /header tries:/);
+      });
+
     it('finds the key and the headers', async () => {
       const lines = [
         'message.key.decode()',
