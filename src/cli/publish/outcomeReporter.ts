@@ -100,7 +100,6 @@ export class OutcomeReporter {
     const { cluster } = this.#options;
     const { count } = this.#sent;
     const { text, note } = describeMessageProgress(progress, count === 1, (seconds) => `${seconds} s`, l10n);
-    const caveat = getSeverity(progress) === 'neutral' ? ' · an error may be only in the log' : '';
     const details: string[] = [];
     if (count > 1 && progress.kind !== 'share')
       details.push(`Committed: ${l10n.count(committedCounts.get(groupId) ?? 0)} of ${l10n.count(count)}.`);
@@ -111,7 +110,7 @@ export class OutcomeReporter {
       details.push(`The ${label} is in ${copy.topic}${inference}. ${describeReadCommand(copy, cluster)}`);
     }
     if (blocking !== undefined) details.push(...describeStuckCommands(groupId, blocking, cluster));
-    return [`${groupId} ${text}${caveat}`, ...details.map((detail) => `  ${detail}`)];
+    return [`${groupId} ${text}${describeCaveat(progress)}`, ...details.map((detail) => `  ${detail}`)];
   }
 
   #describeStopped(groups: readonly StoppedGroup[]): readonly string[] {
@@ -147,7 +146,7 @@ export class OutcomeReporter {
       const all = formatMessageCount(this.#sent.count);
       if (sampleCount === 0)
         notes.push(
-          `followed ${all} by committed offsets. This cluster does not report retries or dead letters`,
+          `followed ${all} by committed offsets. Retries and dead letters need an Eddy cluster, and Describe permission on it`,
         );
       else if (sampleCount < this.#sent.count)
         notes.push(`followed ${all} by their offsets and dead letters, and ${sampleCount} of them in detail`);
@@ -162,4 +161,11 @@ export class OutcomeReporter {
       notes.push(`no final outcome within ${timeoutMs / 1_000} s. To wait longer, use --timeout`);
     return notes;
   }
+}
+
+function describeCaveat(progress: MessageProgress): string {
+  if (getSeverity(progress) !== 'neutral') return '';
+  return progress.kind === 'share'
+    ? ' · it may have rejected a message'
+    : ' · an error may be only in the log';
 }

@@ -40,8 +40,9 @@ export class FailureTopicWatch {
         partition,
         offset: high - 1 - index,
       }));
-      const histories = await reader.readRecorded(positions);
-      if (histories?.every(({ original }) => original === undefined))
+      // Without the permission to read the history, no original is known.
+      const histories = (await reader.readRecorded(positions)) ?? [];
+      if (histories.every(({ original }) => original === undefined))
         unlinked.push({ topic, partition, offset: first });
     }
     return unlinked;

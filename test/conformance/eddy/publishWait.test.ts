@@ -1,8 +1,10 @@
 /** `publish --wait` with real consumers, and the suggestions for a group that does not exist. */
 import assert from 'node:assert/strict';
 import type { EachMessagePayload } from 'kafkajs';
-import { isEddy } from '../cluster.ts';
+import { isEddy, isKafkaAtLeast } from '../cluster.ts';
 import { connectConsumer, connectProducer, createTopic } from '../kafkajs/clients.ts';
+import { createShareGroup, ShareMember } from '../raw/shareMember.ts';
+import { connectLeader, createRawTopic } from '../raw/topics.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { openClient } from './clients.ts';
 import { outputLines, run } from './terminal.ts';
@@ -80,6 +82,29 @@ describe('publish --wait', () => {
     assert.match(stdout, /Committed: 0 of 2\./);
     assert.match(stderr, /no final outcome within 2 s/);
     assert.equal(code, 1);
+  });
+
+  it('does not wait for a running group that has moved to another topic', async () => {
+    const [topic, other, moved] = [await createTopic(clean), await createTopic(clean), unique('audit')];
+    await openClient(clean).admin.alterGroupOffsets(moved, [{ topic, partition: 0, offset: 0 }]);
+    const consumer = await connectConsumer(clean, { groupId: moved });
+    await consumer.subscribe({ topic: other });
+    await consumer.run({ eachMessage: async () => {} });
+    await consume(topic);
+    const { code, stdout } = await publish(topic, 'good\n', '--timeout', '10s');
+    assert.equal(code, 0, stdout);
+  });
+
+  it('notes that a share group may have rejected a message that it has finished', async function () {
+    if (!isKafkaAtLeast(4.4)) this.skip();
+    const topic = await createRawTopic(clean);
+    const groupId = await createShareGroup(await connectLeader(clean, topic));
+    const member = await ShareMember.join(clean, groupId, topic);
+    const result = publish(topic.name, 'bad\n');
+    await eventually('the message', async () => (await member.fetch()).values[0]);
+    const reject = 3;
+    assert.equal(await member.acknowledge([0, 0, reject]), 0);
+    assert.equal(outputLines(await result)[1], `${groupId} finished · it may have rejected a message`);
   });
 
   it('reports a dead letter, and a second failure of the resent one', async function () {
