@@ -88,6 +88,15 @@ describe('deleting the topics of the lessons', () => {
     assert.equal((await learner.readGroup()).partitions[0]?.committed, 1);
   });
 
+  it('opens a lesson on the topic of an earlier release, and confirms its deletion', async () => {
+    await learner.service.createTopic({ name: learnTopic, partitions: 3, replicationFactor: 3 });
+    await fill(learnTopic, 12);
+    await learner.open('keys');
+    assert.deepEqual([readQuestions(), learner.controller.topics], [[], [learnTopic]]);
+    await remove();
+    assert.deepEqual([readQuestions(), await exists(learnTopic)], [[`${learnTopic} (messages: 12)`], true]);
+  });
+
   it("confirms before it replaces the user's topic that has too few partitions", async () => {
     await create(learnTopic, 3);
     await learner.open('partitions');

@@ -50,18 +50,18 @@ describe('PathTracker', () => {
     'uses the offset if the delivery is unknown': [[waiting, forgotten], true],
   };
   for (const [title, [deliveries, expected]] of Object.entries(cases)) {
-    it('marks no path for a possibly unrelated step', () => {
-      const hasTopic = (tracker: PathTracker) =>
-        tracker.find(graph, [])?.nodeIds.includes('topic:orders') ?? false;
-      assert.deepEqual([hasTopic(trace()), hasTopic(trace(1, true))], [true, false]);
-    });
-
     it(title, async () => {
       const tracker = trace();
       for (const delivery of deliveries) await refresh(tracker, () => delivery);
       assert.equal(isMarked(tracker), expected);
     });
   }
+
+  it('marks no path for a possibly unrelated step', () => {
+    const hasTopic = (tracker: PathTracker) =>
+      tracker.find(graph, [])?.nodeIds.includes('topic:orders') ?? false;
+    assert.deepEqual([hasTopic(trace()), hasTopic(trace(1, true))], [true, false]);
+  });
 
   it('uses the offset on a cluster without a history, but not after a failed request', async () => {
     const tracker = trace();
