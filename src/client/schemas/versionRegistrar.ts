@@ -145,7 +145,7 @@ function explainInheritedLevel(cause: unknown): never {
   if (!(cause instanceof RegistryError) || cause.failure !== 'incompatible') throw cause;
   throw new RegistryError(
     'incompatible',
-    `Eddy did not skip the compatibility check, because this registry cannot restore an inherited level afterwards. Set the subject's "compatibility" in the cluster file. ${cause.message}`,
+    `Eddy did not skip the compatibility check, because this registry cannot restore an inherited level afterwards. Set the subject's "compatibility" in the cluster file to a level other than NONE. ${cause.message}`,
     { cause },
   );
 }

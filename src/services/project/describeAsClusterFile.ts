@@ -59,8 +59,8 @@ export async function describeAsClusterFile(
   const fileLevel = (schemaRegistry !== true && schemaRegistry.compatibility) || 'BACKWARD';
   const content = { ...topics, schemaRegistry };
   try {
-    const inheritedLevel = level === fileLevel ? undefined : level;
-    const subjects = await selectVersions(registry, { existing, applied }, inheritedLevel, note);
+    const defaults = { registry: level, file: fileLevel };
+    const subjects = await selectVersions(registry, { existing, applied }, defaults, note);
     const { schemas, files } = await describeSchemas(subjects, fileLevel, existing?.root);
     return { content: subjects.length === 0 ? content : { ...content, schemas }, files, notes };
   } catch (error) {

@@ -1,6 +1,8 @@
 /** Selects the versions and the level that a cluster file lists for each subject, after a save or a merge. */
+
+import { formatLimitedList } from '../../base/formatLimitedList.ts';
 import { addTo } from '../../base/multimap.ts';
-import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
+import { apicurioPath, type RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { inheritContext } from '../../client/schemas/subjectContext.ts';
 import { hasContent } from '../../client/schemas/versionMetadata.ts';
 import type { LinkedVersion } from '../../client/schemas/versionRegistrar.ts';
@@ -8,7 +10,7 @@ import type { ClusterFile } from './clusterFile.ts';
 import { type DeclaredVersion, readDeclaredSchemas } from './declaredSchemas.ts';
 import type { AddNote } from './describeAsClusterFile.ts';
 import type { LoadedClusterFile } from './loadClusterFile.ts';
-import { readSubjects, type SavedVersion } from './readSubjects.ts';
+import { readSubjects, type SavedSubject, type SavedVersion } from './readSubjects.ts';
 import { expandEntry } from './subjectEntry.ts';
 
 /** A version that is in the existing file, in the registry, or in both. */
@@ -17,16 +19,21 @@ export interface ListedVersion extends LinkedVersion {
   readonly saved?: SavedVersion | undefined;
 }
 
+interface DefaultLevels {
+  /** Undefined if it cannot be read. */
+  readonly registry: string | undefined;
+  readonly file: string;
+}
+
 const maxSubjects = 1000;
 
-/** @param inheritedLevel the registry's default level, if that of the file differs */
 export async function selectVersions(
   registry: RegistryAdmin,
   {
     existing,
     applied,
   }: { readonly existing: LoadedClusterFile | undefined; readonly applied: ClusterFile | undefined },
-  inheritedLevel: string | undefined,
+  defaults: DefaultLevels,
   note: AddNote,
 ) {
   const { subjects: declared, imports } = await readDeclaredSchemas(existing);
@@ -51,12 +58,9 @@ export async function selectVersions(
   }
   const listWanted = (subject: string) => current.get(subject)?.versions ?? [];
   const levels = new Map(Array.from(declared, ([subject, { compatibility }]) => [subject, compatibility]));
-  for (const [subject, { config }] of current)
-    if (config !== undefined)
-      levels.set(
-        subject,
-        mergeLevel(subject, levels.get(subject), config.level, applied, note) ?? inheritedLevel,
-      );
+  const inheritedLevel = defaults.registry === defaults.file ? undefined : defaults.registry;
+  for (const [subject, level] of listLevels(current, registry.url, defaults, note))
+    levels.set(subject, mergeLevel(subject, levels.get(subject), level, applied, note) ?? inheritedLevel);
 
   const needed = new Set<SavedVersion>();
   const lists = new Map<string, ListedVersion[]>();
@@ -96,6 +100,28 @@ export async function selectVersions(
     const keepsObject = isExtendedImport || declared.get(subject)?.isObject === true;
     return { subject, compatibility: levels.get(subject), versions, keepsObject };
   });
+}
+
+/** Returns the own level of each subject whose config was read, or undefined if it inherits the default. */
+function listLevels(
+  subjects: ReadonlyMap<string, SavedSubject>,
+  registryUrl: string,
+  defaults: DefaultLevels,
+  note: AddNote,
+): ReadonlyMap<string, string | undefined> {
+  const levels = new Map<string, string | undefined>();
+  for (const [subject, { config }] of subjects) if (config !== undefined) levels.set(subject, config.level);
+  if (!apicurioPath.test(registryUrl) || defaults.registry === 'NONE') return levels;
+  const ambiguous = [...levels.keys()].filter((subject) => levels.get(subject) === 'NONE').sort();
+  for (const subject of ambiguous) levels.set(subject, undefined);
+  if (ambiguous.length > 0)
+    note((l10n) =>
+      l10n.t(
+        'Apicurio reports an inherited level as NONE, so NONE was not saved for these subjects: {0}.',
+        formatLimitedList(ambiguous, l10n),
+      ),
+    );
+  return levels;
 }
 
 /** The file keeps a level that only it has, and one that was edited since it was last applied. */

@@ -342,6 +342,27 @@ describe('the schemas of a saved cluster', () => {
     });
   });
 
+  for (const defaultLevel of ['FULL', 'NONE']) {
+    it(`inherit the default level ${defaultLevel} if Apicurio reports NONE for them`, async () => {
+      const original = await start();
+      const { registry } = original;
+      await registry.setLevel(undefined, defaultLevel);
+      await registry.setLevel('bills', 'FORWARD');
+      await register(original, ['bills', 'Bill'], 1);
+      await register(original, ['orders', 'Order'], 1);
+      const overrides: Record<PropertyKey, unknown> = {
+        url: `${registry.url}/apis/ccompat/v7`,
+        level: async (subject?: string) => (await registry.level(subject)) ?? 'NONE',
+      };
+      const apicurio = new Proxy(registry, {
+        get: (target, key) => overrides[key] ?? Reflect.get(target, key).bind(target),
+      });
+      const { file, notes } = await save({ ...original, registry: apicurio });
+      assert.deepEqual(await readSubjects(await startFrom(file)), await readSubjects(original));
+      assert.match(notes.join('\n'), defaultLevel === 'NONE' ? /^$/ : /^Apicurio reports .*: orders\.$/);
+    });
+  }
+
   it('include a subject that refers to its own older version', async () => {
     const original = await start();
     await original.registry.setLevel(undefined, 'NONE');

@@ -34,7 +34,10 @@ describe('a version that skips the compatibility check', () => {
   for (const inherited of ['NONE', undefined] as const) {
     it(`does not change an inherited level that Apicurio reports as ${inherited}`, async () => {
       const { state, register } = createRegistry(apicurio, undefined, inherited);
-      await assert.rejects(register(), /did not skip.*Set the subject's "compatibility".*Incompatible/);
+      await assert.rejects(
+        register(),
+        /did not skip.*Set the subject's "compatibility".*other than NONE.*Incompatible/,
+      );
       state.isCompatible = true;
       await register();
       assert.deepEqual([state.writes, state.versionCount], [[], 1]);
