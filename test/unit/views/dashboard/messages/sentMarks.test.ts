@@ -40,4 +40,15 @@ describe('the marks of Send back', () => {
     assert.ok(measure() < 600_000);
     assert.equal(marks.createCheck(cluster)(at(159_998)), true);
   });
+
+  it('are removed from the oldest partition when a newer one uses up the limit', () => {
+    const marks = new SentMarks(new ScriptedHost().state);
+    const oldest = { ...at(0), partition: 1 };
+    marks.add(cluster, [oldest]);
+    marks.add(
+      cluster,
+      Array.from({ length: 10_000 }, (_, index) => at(2 * index)),
+    );
+    assert.deepEqual([oldest, at(0)].map(marks.createCheck(cluster)), [false, true]);
+  });
 });
