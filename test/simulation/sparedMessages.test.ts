@@ -292,6 +292,17 @@ for (const place of ['in memory', 'on disk'] as const) {
       assert.equal(getStartOffset(), 0);
     });
 
+    it('is not taken for a faster consumer that has the same client ID and no group', () => {
+      const member = join(cluster, 'slow');
+      cluster.write('load', 8);
+      cluster.test.advance(100);
+      member.fetch(0);
+      cluster.test.advance(100);
+      cluster.test.client(1).request(fetchApi, fetchBody('load', getEndOffset()), 12);
+      assert.ok(cluster.write('load', 32));
+      assert.equal(getStartOffset(), 0);
+    });
+
     it('ignores the connection of the previous owner', () => {
       cluster.test.request(1, fetchApi, fetchBody('load', 0), 12);
       const member = join(cluster, 'tail');

@@ -32,7 +32,7 @@ export interface LaggingGroup {
 }
 
 /** A group with members, or with running consumers whose membership has ended. */
-interface RunningGroup extends Pick<GroupSnapshot, 'groupId' | 'kind' | 'state' | 'members' | 'offsets'> {
+interface RunningGroup extends GroupSnapshot {
   readonly formerConsumers: readonly FormerConsumer[];
 }
 
@@ -234,16 +234,18 @@ function indexFetches(brokers: readonly Broker[]): ReadonlyMap<Partition, readon
 }
 
 /**
- * A fetch names no group. If one owner has the client ID, the most recent connection is its own, and older
- * ones belong to previous owners. If several groups use the ID, the slowest connection counts.
+ * A fetch names no group, and unrelated consumers can share a client ID, so the slowest connection counts.
+ * Previous owners do not count. They have not fetched since the last rebalance, and a successor has.
  */
 function findFetchOffset(
-  { clientId }: Reader,
+  { clientId, group: { state, stateSinceMs = Number.POSITIVE_INFINITY } }: Reader,
   readers: readonly Reader[],
   fetches: readonly FetchPosition[],
 ): number {
   const ownerCount = readers.filter((reader) => reader.clientId === clientId).length;
-  const offsets = fetches.filter((fetch) => fetch.clientId === clientId).map(({ offset }) => offset);
-  if (offsets.length < ownerCount) return 0;
-  return ownerCount === 1 ? (offsets[0] as number) : Math.min(...offsets);
+  let candidates = fetches.filter((fetch) => fetch.clientId === clientId);
+  if (candidates.length < ownerCount) return 0;
+  if (ownerCount === 1 && state === 'Stable')
+    candidates = candidates.filter(({ fetchedAtMs }, index) => index === 0 || fetchedAtMs > stateSinceMs);
+  return Math.min(...candidates.map(({ offset }) => offset));
 }

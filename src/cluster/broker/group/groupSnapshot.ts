@@ -29,6 +29,8 @@ export interface GroupSnapshot {
   /** The protocol type of a classic group, such as `consumer` or `connect`, if it is known. */
   readonly protocolType?: string | undefined;
   readonly state: AnyGroup['state'];
+  /** The time at which a classic group entered its state. */
+  readonly stateSinceMs?: number | undefined;
   readonly members: readonly MemberSnapshot[];
   readonly offsets: readonly (TopicPartition & { readonly offset: number; readonly committedAt: number })[];
 }
@@ -66,6 +68,7 @@ function snapshotGroup(shard: ShardState, group: AnyGroup): GroupSnapshot {
     kind: group.kind,
     protocolType: getProtocolType(group),
     state: group.state,
+    stateSinceMs: group.kind === 'classic' ? group.stateTimestamp : undefined,
     members: snapshotMembers(group, shard.topics),
     offsets: [...shard.offsets.getGroupOffsets(group.groupId)].flatMap(([topic, partitions]) =>
       Array.from(partitions, ([partition, { offset, commitTimestamp }]) => ({
