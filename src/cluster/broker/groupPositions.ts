@@ -184,7 +184,10 @@ function findReaders(
       const leaders = leadersByTopic.get(topic) ?? new Map<number, Partition>();
       const commits = indexUsableCommits(commitsByTopic.get(topic) ?? [], leaders);
       for (const leader of leaders.values()) {
-        const formerOwner = fetches.get(leader)?.find(({ clientId }) => formerIds.has(clientId));
+        const formerOwner =
+          formerIds.size > 0
+            ? fetches.get(leader)?.find(({ clientId }) => formerIds.has(clientId))
+            : undefined;
         const reader = { group, committedOffset: commits.get(leader.index), clientId: formerOwner?.clientId };
         readers.set(leader, reader);
         addTo(readersByLeader, leader, reader);
