@@ -361,7 +361,11 @@ for (const place of ['in memory', 'on disk'] as const) {
       /ledger, has unlimited retention\. Set its retention\.bytes/,
     );
     assert.deepEqual(cluster.trimmed, []);
+    cluster.test.advance(2_000);
+    assert.ok(cluster.usage.refusing);
     cluster.configure('ledger', 'retention.bytes', String(1_000 * mebibyte));
+    assert.deepEqual(cluster.usage.rejectionReasons, [], 'the report ends without another write');
+    assert.deepEqual(cluster.trimmed, []);
     assert.equal(cluster.write('ledger', 32), undefined);
   });
 }

@@ -43,6 +43,8 @@ type TrimObstacle = 'unlimited' | 'offline' | 'group' | 'unreplicated';
 const floorRatio = 1 / 20;
 /** The floor of a growing topic next to a larger backlog, whose group may need the room for its output. */
 const writtenFloorRatio = 1 / 64;
+/** The smallest topics keep this fraction of the limit together, because deleting it would not help. */
+const protectedRatio = 1 / 1024;
 /** The largest slice, as a fraction of its log. A cut then rewrites at most twice as much as it frees. */
 const maxSliceRatio = 1 / 3;
 const minSliceBytes = 16 * 1024;
@@ -82,9 +84,10 @@ export function findEvictionOrder(
     return isLargest || topicBytes - sizeBytes >= floorBytes;
   });
   candidates.sort((left, right) => right.topicBytes - left.topicBytes);
+  const unprotected = omitProtected(candidates, limitBytes * protectedRatio);
   return {
-    candidates,
-    evictableBytes: candidates.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+    candidates: unprotected,
+    evictableBytes: unprotected.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
     laggingGroup,
     maxBacklogBytes: group,
     maxUnreplicatedBytes: unreplicated,
@@ -120,6 +123,16 @@ export function listEvictionCandidates(
     topicBytes -= sizeBytes;
   }
   return candidates;
+}
+
+/** Omits the last candidates, as far as they fit into `protectedBytes` together. */
+function omitProtected(candidates: EvictionCandidate[], protectedBytes: number): EvictionCandidate[] {
+  let restBytes = 0;
+  const lastIndex = candidates.findLastIndex(({ sizeBytes }) => {
+    restBytes += sizeBytes;
+    return restBytes > protectedBytes;
+  });
+  return candidates.slice(0, lastIndex + 1);
 }
 
 function findTrimObstacle(topic: MeasuredTopic, laggingGroup: LaggingGroup | undefined): TrimObstacle {

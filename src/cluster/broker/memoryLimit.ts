@@ -63,15 +63,13 @@ const mebibyte = 1024 * 1024;
  */
 const reserveRatio = 1 / 16;
 const maxReserveBytes = 64 * mebibyte;
-/** The smallest topics keep this fraction of the limit together, because deleting it would not help. */
-const protectedRatio = 1 / 1024;
 /** A backlog raises the limit by at most this fraction. The result is the ceiling. */
 const maxBacklogRoomRatio = 1 / 4;
 /** Coordinators may exceed the limit by this fraction, so that groups keep working in a full cluster. */
 const coordinatorReserveRatio = 1 / 4;
 /** The time between two measurements of the backlogs while a write waits. */
 const waitingIntervalMs = 100;
-/** The time between two measurements for the report of slowed topics. */
+/** The time between two measurements for the report of slowed or rejected writes. */
 const reportIntervalMs = 1_000;
 
 export class MemoryLimit {
@@ -112,7 +110,7 @@ export class MemoryLimit {
     const { diskBudget } = this.#options;
     const now = this.#options.now();
     diskBudget?.measureIfDue();
-    if (this.#throttle.isActive && now >= this.#measuredAtMs + reportIntervalMs) this.#measure(now);
+    if (now >= this.#measuredAtMs + reportIntervalMs) this.#updateReport(now);
     const throttledTopics = this.#throttle.list(now);
     const rejectionReasons = [
       ...(this.#isFull ? [this.#describeFullCluster()] : []),
@@ -329,14 +327,7 @@ export class MemoryLimit {
     // The target is negative for a write that could never fit.
     const targetBytes = this.#limitBytes - 2 * this.#reserveBytes - bytes;
     if (targetBytes < 0 || !this.#needsEviction(bytes)) return;
-    const order = findEvictionOrder(topics, {
-      limitBytes: this.#limitBytes,
-      arrivals: this.#arrivals,
-      positions,
-      writtenTopicIds: this.#writtenTopicIds,
-      cutsAtPositions: this.#usedBytes > this.#limitBytes * nearCeilingRatio - this.#reserveBytes,
-      urgentTopicId: this.#needsEviction(bytes - this.#maxBacklogRoomBytes) ? leader.topic.id : undefined,
-    });
+    const order = this.#findEvictionOrder(topics, positions, write);
     this.#evictUntil(order, targetBytes, write);
     this.#writtenTopicIds.clear();
     if (!this.#needsEviction(bytes)) return;
@@ -344,6 +335,27 @@ export class MemoryLimit {
     const [largestTopic] = topics.toSorted((left, right) => right.sizeBytes - left.sizeBytes);
     const isBacklogDecisive = order.maxBacklogBytes > this.#limitBytes * maxBacklogRoomRatio;
     this.#obstacles = { largestTopic, laggingGroup: isBacklogDecisive ? order.laggingGroup : undefined };
+  }
+
+  /** Detects a remedy while no write arrives. It deletes nothing. */
+  #updateReport(now: number): void {
+    const rejected = this.#isFull && !this.#obstacles.isOversized ? this.#rejected : undefined;
+    if (rejected === undefined && !this.#throttle.isActive) return;
+    const { topics, positions } = this.#measure(now);
+    if (rejected === undefined) return;
+    const { evictableBytes } = this.#findEvictionOrder(topics, positions, rejected);
+    if (evictableBytes > 0 && !this.#exceedsLimit(rejected, evictableBytes)) this.#rejected = undefined;
+  }
+
+  #findEvictionOrder(topics: readonly MeasuredTopic[], positions: GroupPositions, { leader, bytes }: Write) {
+    return findEvictionOrder(topics, {
+      limitBytes: this.#limitBytes,
+      arrivals: this.#arrivals,
+      positions,
+      writtenTopicIds: this.#writtenTopicIds,
+      cutsAtPositions: this.#usedBytes > this.#limitBytes * nearCeilingRatio - this.#reserveBytes,
+      urgentTopicId: this.#needsEviction(bytes - this.#maxBacklogRoomBytes) ? leader.topic.id : undefined,
+    });
   }
 
   /** Measures the topics and their backlogs. */
@@ -365,7 +377,6 @@ export class MemoryLimit {
 
   #evictUntil(order: EvictionOrder, targetBytes: number, write: Write): void {
     const { candidates, maxBacklogBytes, maxUnreplicatedBytes } = order;
-    let { evictableBytes } = order;
     const isNeeded = ({ leader, topicBytes }: EvictionCandidate, plannedBytes: number): boolean => {
       // A smaller topic without a write of its own loses only what the raised limit requires.
       const isBystander = topicBytes <= maxBacklogBytes && !this.#writtenTopicIds.has(leader.topic.id);
@@ -374,13 +385,7 @@ export class MemoryLimit {
       // While the reserve lasts, wait until the larger topic is replicated.
       return topicBytes >= maxUnreplicatedBytes || this.#exceedsLimit(write, plannedBytes);
     };
-    const unprotected: EvictionCandidate[] = [];
-    for (const candidate of candidates) {
-      if (evictableBytes <= this.#limitBytes * protectedRatio) break;
-      unprotected.push(candidate);
-      evictableBytes -= candidate.sizeBytes;
-    }
-    this.#isEvictionPaused = !this.#evictor.evictWhile(unprotected, isNeeded, `${this.#place}Limit`);
+    this.#isEvictionPaused = !this.#evictor.evictWhile(candidates, isNeeded, `${this.#place}Limit`);
   }
 
   /** Keeps the oldest messages of a topic easy to find and to delete. */
