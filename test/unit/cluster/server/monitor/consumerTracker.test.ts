@@ -88,6 +88,14 @@ describe('ConsumerTracker', () => {
     ];
   }
 
+  it('does not replace a silent static member with another instance of its application', () => {
+    join('a', connect(), 'first');
+    wait(60);
+    members.clear();
+    join('b', connect(), 'second');
+    assert.deepEqual(judge(), ['a connected']);
+  });
+
   it('counts a connected consumer as running, however long ago its session has expired', () => {
     join('a');
     wait(30);
