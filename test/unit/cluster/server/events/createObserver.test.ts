@@ -7,7 +7,8 @@ import type { OwnMessages } from '../../../../../src/cluster/server/ownMessages.
 
 function deleteTopic(clientId: string): readonly string[] {
   const events: string[] = [];
-  const monitor = { onRequest: () => () => events.push('response') } as unknown as ClusterMonitor;
+  const groups = { consumers: { onRequest: () => undefined } };
+  const monitor = { groups, onRequest: () => () => events.push('response') } as unknown as ClusterMonitor;
   const host = { log: () => {}, onUserDeletion: () => events.push('deletion') };
   const observer = createObserver({ monitor, ownMessages: {} as OwnMessages }, {} as ClusterEventLog, host);
   const onResponse = observer.requestReceived?.({ api: { name: 'DeleteTopics' }, clientId } as ClientRequest);
