@@ -94,6 +94,9 @@ export function parseExtendedJson(text: string, extensions: JsonExtensions): Par
 
 /** Prints JSON on one line, or on several lines with an indentation of two spaces. */
 export function printJson(node: JsonNode, layout: 'line' | 'lines' = 'line'): string {
+  // A table prints each cell separately, so these need no array.
+  if (node.type === 'string') return JSON.stringify(node.value);
+  if (node.type === 'number') return node.text;
   const parts: string[] = [];
   print(node, layout === 'line' ? undefined : '\n', parts);
   return parts.join('');

@@ -75,8 +75,8 @@ export async function chooseLayout(input: InputBytes, options: LayoutOptions): P
   const hasSeparator = separator !== undefined && (format === undefined || format === 'values');
   if (format === 'csv' || format === 'csv-messages' || hasSeparator) return 'csv';
   const [line = ''] = await input.peekTexts(1);
-  const isJsonLine = /^[[{]/.test(line) && isJsonBytes(Buffer.from(line));
-  if (await startsDocument(input, line, isJsonLine, options)) return 'document';
+  if (await startsDocument(input, line, options)) return 'document';
+  const isJsonLine = isJsonContainer(line);
   if (format === 'json' || isToolFormat(format)) return format;
   if (format === undefined) {
     const tool = await detectToolOfLines(input, line);
@@ -108,18 +108,18 @@ function hasMessageHeader(header: string): boolean {
 }
 
 /** A single unfinished line is text, because users send truncated JSON to test their consumers. */
-async function startsDocument(
-  input: InputBytes,
-  line: string,
-  isJsonLine: boolean,
-  options: LayoutOptions,
-): Promise<boolean> {
+async function startsDocument(input: InputBytes, line: string, options: LayoutOptions): Promise<boolean> {
   if (line === '[' || line === '{') return true;
+  // An array can be large. If it is the only line, it is not validated twice.
   if (line.startsWith('[') && isList(line, options))
-    return !isJsonLine || (await input.peekTexts(2)).length === 1;
-  if (isJsonLine || checkFirstValue(`${line}\n`) !== 'open') return false;
+    return !(await input.hasSecondLine()) || !isJsonContainer(line);
+  if (isJsonContainer(line) || checkFirstValue(`${line}\n`) !== 'open') return false;
   const lines = await input.peekTexts(2);
   return lines.length === 2 && checkFirstValue(`${lines.join('\n')}\n`) !== 'invalid';
+}
+
+function isJsonContainer(line: string): boolean {
+  return /^[[{]/.test(line) && isJsonBytes(Buffer.from(line));
 }
 
 /** Returns true if the items of an array in one line are the messages. Otherwise, it is one value. */

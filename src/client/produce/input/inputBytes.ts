@@ -64,6 +64,13 @@ export class InputBytes {
     return texts;
   }
 
+  /** Returns true if two lines are not blank. The first one can be large, so it is decoded only if needed. */
+  async hasSecondLine(): Promise<boolean> {
+    const { bytes, end } = await this.peekLine();
+    const hasMore = bytes.subarray(0, -2).includes(0x0d) || (await this.peekLine(end)).bytes.length > 0;
+    return hasMore && (await this.peekTexts(2)).length === 2;
+  }
+
   /** Consumes the whole input, including the bytes that were peeked. */
   async *read(): AsyncGenerator<Buffer> {
     if (this.#length > 0) yield this.#buffer.subarray(0, this.#length);

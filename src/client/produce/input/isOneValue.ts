@@ -38,7 +38,7 @@ export async function isOneValue(
   firstLine: string,
   hasTextName: boolean,
 ): Promise<boolean> {
-  if (checkXml(firstLine) === 'open' && (await input.peekTexts(2)).length === 2) {
+  if (checkXml(firstLine) === 'open' && (await input.hasSecondLine())) {
     if (checkXml((await input.peekAll()).toString().trim()) === 'complete') return true;
     throw ambiguousValueError(1);
   }

@@ -74,6 +74,8 @@ export function readJsonLine(bytes: Buffer, start = 0, end = bytes.length): Mess
 
 /** Like `readJsonLine`, for a string. Lone surrogates are escaped, because UTF-8 cannot represent them. */
 export function readJsonText(text: string): MessageParseResult {
+  // This test is much faster than a pattern that reads code points.
+  if (!/[\ud800-\udfff]/.test(text)) return readJsonLine(Buffer.from(text));
   const escapeUnit = (unit: string): string => JSON.stringify(unit).slice(1, -1);
   return readJsonLine(Buffer.from(text.replace(/\p{Surrogate}/gu, escapeUnit)));
 }
