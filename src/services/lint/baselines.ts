@@ -4,6 +4,7 @@ import { basename, dirname, join, relative } from 'node:path';
 import { findWorkTree } from '../../analysis/workspace/files/ignoreRules.ts';
 import type { FolderScanResult } from '../../analysis/workspace/folderScan.ts';
 import { containsPath } from '../../base/containsPath.ts';
+import { decodeValidText } from '../../base/decodeText.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { findUnusedEntries, mayHideNames, updateBaseline } from '../../formats/naming/baseline.ts';
 import { defaultConvention } from '../../formats/naming/convention.ts';
@@ -113,8 +114,12 @@ function displayFile({ file }: LoadedConfig): string {
 }
 
 async function saveConfig({ file, text }: LoadedConfig): Promise<void> {
-  if ((await readFile(file, 'utf8').catch(() => undefined)) === text) return;
+  const bytes = await readFile(file).catch(() => undefined);
+  if (bytes?.toString() === text) return;
   try {
+    // The text has U+FFFD in place of the file's invalid bytes.
+    if (bytes !== undefined && decodeValidText(bytes) === undefined)
+      throw new Error('it is not a text file in UTF-8. Save it as UTF-8');
     await mkdir(dirname(file), { recursive: true });
     await writeFile(file, text);
   } catch (error) {

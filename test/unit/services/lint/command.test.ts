@@ -1,6 +1,6 @@
 /** Tests `eddy lint`: its output formats, config lookup and exit codes. */
 import assert from 'node:assert/strict';
-import { symlinkSync } from 'node:fs';
+import { readFileSync, symlinkSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { runLintCommand } from '../../../../src/services/lint/command.ts';
 import type { TerminalInfo } from '../../../../src/services/lint/report/terminalReport.ts';
@@ -464,6 +464,16 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
       });
       folder.write({ '.eddy/naming.json': Buffer.from(config, 'utf16le') });
       assert.equal((await lint(folder.root)).code, 0);
+    });
+
+    it('is read but not rewritten if it is not valid UTF-8', async () => {
+      const config = Buffer.from('{ "preset": "kebab", "ignore": ["café-*"] }', 'latin1');
+      folder.write({ 'a.ts': producerSource('orderCreated'), '.eddy/naming.json': config });
+      assert.deepEqual(await verdicts(folder.root), ['orderCreated convention']);
+      const { code, stderr } = await lint('--write-baseline', folder.root);
+      assert.deepEqual(readFileSync(pathTo('.eddy/naming.json')), config);
+      assert.equal(code, 2);
+      assert.match(stderr, /naming\.json: .*Save it as UTF-8/);
     });
 
     it('is taken from --config for all paths, with globs relative to its folder', async () => {

@@ -28,7 +28,9 @@ export async function saveSchemaChoice(
   // `readText` returns no text for a large or unreadable file, which must not be overwritten as if it were
   // empty.
   const oldText = existsSync(file) ? (await project.readText(file)) || (await readFile(file, 'utf8')) : '';
-  const [problem] = parseTopicChoices(oldText, folder).problems;
+  const problem = oldText.includes('\uFFFD')
+    ? l10n.t('{0} is not a text file in UTF-8. Save it as UTF-8.', choicesPath)
+    : parseTopicChoices(oldText, folder).problems[0];
   if (problem === undefined) {
     await mkdir(dirname(file), { recursive: true });
     await writeFile(file, withChoice(oldText, folder, choice));

@@ -55,6 +55,17 @@ describe('Decode As', () => {
     assert.equal(host.messages.length, 1);
   });
 
+  it('does not overwrite a file that is not valid UTF-8', async () => {
+    const file = join(folder, choicesPath);
+    const bytes = Buffer.from('{"topics":[{"topic":"menus","value":{"file":"café.avsc"}}]}', 'latin1');
+    await mkdir(dirname(file));
+    await writeFile(file, bytes);
+    const host = new ScriptedHost(saveLabel);
+    host.stored.set(stateKey, { format: 'msgpack' });
+    assert.equal(await choose(host), false);
+    assert.deepEqual(await readFile(file), bytes);
+  });
+
   it('offers files while the registry fails, and no Browse on a host without file paths', async () => {
     const host = new ScriptedHost();
     assert.equal(await choose(host, () => Promise.reject(new Error('down'))), false);
