@@ -84,6 +84,8 @@ export function* readRows(table: CsvTable, usedNames = table.names): Generator<C
   if (duplicate !== undefined)
     throw new FileSyntaxError(header.line, 'Two columns are named "{0}". Rename one of them.', duplicate);
   let followsEmptyRow = false;
+  /** A line without a separator can be a footnote, unless a complete row follows it. */
+  let possibleNote: CsvRow | undefined;
   for (const row of table.parse()) {
     const { line, cells } = row;
     if (line <= header.line) continue;
@@ -92,17 +94,22 @@ export function* readRows(table: CsvTable, usedNames = table.names): Generator<C
     if (names.length === 1 && (cellCount > 1 || (table.lacksSeparator && hasOtherSeparator(row))))
       throw singleColumnError(line, header.line);
     if (cellCount <= names.length && cells.length >= names.length) {
+      if (cellCount > 0) possibleNote = undefined;
       // A quoted cell is an explicit empty string.
       if (cellCount > 0 || cells.some(({ isQuoted }) => isQuoted)) yield row;
     } else if (cellCount > 0) {
-      if (cellCount > names.length || !table.allowsShortRows || mayBeNote(table, row, followsEmptyRow)) {
+      if (cellCount > names.length || !table.allowsShortRows) {
         const template = 'Cells in this row: {0}, in the header line: {1}. Check the separators and quotes.';
         throw new FileSyntaxError(line, template, cells.length, names.length);
       }
+      // A title can also be the header of a single column.
+      if (followsEmptyRow || (cells.length === 1 && table.hasTitle)) throw possibleNoteError(row, table);
+      if (cells.length === 1) possibleNote ??= row;
       yield { ...row, cells: names.map((_name, column) => cells[column] ?? emptyCell) };
     }
     followsEmptyRow = cellCount === 0;
   }
+  if (possibleNote !== undefined) throw possibleNoteError(possibleNote, table);
 }
 
 /** Gives a name such as `column1` to each column that has data and no name, so that the data is not lost. */
@@ -218,9 +225,10 @@ function hasDistinctTitle({ header, parse }: CsvTable): boolean {
   return above !== undefined && (isEmpty(above) || above.cells.length === header.cells.length);
 }
 
-/** A short row is not accepted if it can be a footnote, or if the title can be the header of one column. */
-function mayBeNote({ hasTitle }: CsvTable, { cells }: CsvRow, followsEmptyRow: boolean): boolean {
-  return followsEmptyRow || (cells.length === 1 && (hasTitle || /\S\s+\S/.test(cells[0]?.text ?? '')));
+function possibleNoteError({ line, cells }: CsvRow, { names }: CsvTable): FileSyntaxError {
+  const template =
+    'Cells in this row: {0}, in the header line: {1}. If it is a note, remove it. Otherwise, add the missing separators.';
+  return new FileSyntaxError(line, template, cells.length, names.length);
 }
 
 function hasOtherSeparator({ cells }: CsvRow): boolean {

@@ -178,6 +178,9 @@ describe('the lines around the rows of a table', () => {
     [`street\n${'Oak Lane\n'.repeat(100)}a;b\n`, 102],
     ['Loans,May,\na,b,c\nx,y,1\n', 1],
     ['a,b\nx,1\nSource: the bank\n', 3],
+    ['a,b\nx,1\n합계\n', 3],
+    ['a,b\nx,1\n\x1a', 3],
+    ['a,b,c\nx,y,1\nNotes\nBank, 2020\n', 3],
     ['a,b,c\nx,y,1\n\nTotal,1\n', 4],
     ['key,value\na,1\nb\n', 3],
     ['Orders\nkey,value\na,1\nb\n', 4],
@@ -193,10 +196,10 @@ describe('the lines around the rows of a table', () => {
   });
 
   it('can omit empty last cells, and the name of the last column', async () => {
-    assert.deepEqual((await read('a,b,\nx,1,2\ny,3\nz\n')).values, [
+    assert.deepEqual((await read('a,b,\nOak Lane\nx,1,2\ny,3\n')).values, [
+      '{"a":"Oak Lane","b":null,"column3":null}',
       '{"a":"x","b":1,"column3":2}',
       '{"a":"y","b":3,"column3":null}',
-      '{"a":"z","b":null,"column3":null}',
     ]);
   });
 });
