@@ -64,7 +64,8 @@ export function findObjectTable(
   if (found === undefined) return undefined;
   const table = toDataTable(found);
   const { line } = table.header;
-  const [next] = readRows(table);
+  // A repeated name is reported later, because the line can be data.
+  const [next] = readRows(table, []);
   if (table.names.length > found.names.length && next !== undefined && mayBeHeader(table, next)) {
     const template =
       'This line can be a title or the header. Name its last column, or add an empty line below it.';
@@ -84,7 +85,7 @@ export function findObjectTable(
 
 /** Returns true if the first row has only names, and the second has data. */
 function mayBeHeader(table: CsvTable, { cells }: CsvRow): boolean {
-  const [, second] = readRows(table);
+  const [, second] = readRows(table, []);
   const names = cells.slice(0, table.names.length).map(({ text }) => text.trim());
   const hasData = second?.cells.some(({ text }) => looksLikeData(text.trim())) ?? false;
   return hasData && names.every((name) => name !== '' && !looksLikeData(name));

@@ -191,6 +191,11 @@ describe('the lines around the rows of a table', () => {
       assert.ok(!values.includes('null'));
     });
 
+  it('need a header, also if the first row repeats a cell', async () => {
+    assert.match((await read('7;bolt;7\n8;nut;9\n')).error, /^1 A CSV file needs a first line/);
+    assert.match((await read('a;b;a\n8;nut;9\n')).error, /^1 Two columns are named "a"/);
+  });
+
   it('include a row that is named like the column of a message', async () => {
     assert.equal((await read('term\nkey\nvalue\nheader\n')).values.length, 3);
   });
