@@ -29,9 +29,13 @@ export async function withEncoders(
 ): Promise<{ readonly plan: ProducerPlan } | { readonly failure: PlanFailure }> {
   const topic = plan.topic.text;
   let result: ProducerPlan = { ...plan, encoders: {} };
-  for (const side of ['key', 'value'] as const) {
-    if (plan[side] === undefined) continue;
-    const chosen = plan.unformattedSides.includes(side) ? await choose?.(topic, side) : undefined;
+  const sides = (['key', 'value'] as const).filter((side) => plan[side] !== undefined);
+  // A registry that does not respond costs one timeout, not one for each side.
+  const choices = await Promise.all(
+    sides.map((side) => (plan.unformattedSides.includes(side) ? choose?.(topic, side) : undefined)),
+  );
+  for (const [index, side] of sides.entries()) {
+    const chosen = choices[index];
     if (chosen?.conflict !== undefined) {
       const { text: message, remedies } = chosen.conflict;
       return { failure: { cause: 'schema', message, remedies } };
