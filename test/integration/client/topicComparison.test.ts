@@ -77,7 +77,7 @@ describe('publishing to a topic with a subject and the frame of Apicurio', () =>
 
   it('warns once about a block without a schema', async () => {
     assert.match(
-      await runTwice('PRODUCER\ntopic: orders\n7\n'),
+      await runTwice('PRODUCER\ntopic: orders\nvalue-format: string\n7\n'),
       /^The value has no schema ID.*"value-format:".*$/,
     );
   });

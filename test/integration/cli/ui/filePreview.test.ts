@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import iconv from 'iconv-lite';
 import { KafkaError } from '../../../../src/client/errors.ts';
+import { partitionForKey } from '../../../../src/client/produce/send/partitioner.ts';
 import type { RecordToSend } from '../../../../src/formats/messages/message.ts';
 import { createActions } from '../../../../src/views/dashboard/createActions.ts';
 import { eventually } from '../../../conformance/support.ts';
@@ -57,6 +58,37 @@ describe('the file preview', () => {
     await createActions({ host, cluster, project, show: () => {} }).publishFile('tickets');
     return { sent, tab, openTab, previews: host.confirmations.map(({ detail = '' }) => detail) };
   }
+
+  it('offers the exported partitions if it cannot check them in a compacted topic', async () => {
+    const { client, profile } = await fixture.startEddy();
+    const configs = { 'cleanup.policy': 'compact' };
+    await client.createTopic({ name: 'seats', partitions: 2, replicationFactor: 1, configs });
+    const key = Buffer.from('12A');
+    const partition = 1 - partitionForKey(key, 2);
+    await client.produce([{ topic: 'seats', partition, key, value: Buffer.from('taken') }]);
+    const { cluster, project } = await fixture.open(profile);
+    const { service } = await eventually('the connection', async () => cluster.access.current);
+    service.read = () => Promise.reject(rejection);
+    service.produce = (records, options) => client.produce(records, options);
+    const host = new ScriptedHost('Publish');
+    const line = Buffer.from(JSON.stringify({ partition, offset: 0, key: '12A', value: null }));
+    const file = { name: 'seats.jsonl', path: undefined, sizeBytes: line.length };
+    host.openFile = async () => ({ ...file, read: () => Readable.from([line]) });
+    const errors: string[] = [];
+    host.notify = async (severity, text, ...actions) => {
+      if (severity === 'error') errors.push(text);
+      return errors.length === 1
+        ? actions.find((action) => action === 'Publish, Keep Partitions')
+        : undefined;
+    };
+    await createActions({ host, cluster, project, show: () => {} }).publishFile('seats');
+    assert.match(errors.join(), /could not read the compacted topic seats.*Nothing was sent/);
+    const offsets = await client.offsets(['seats']);
+    assert.deepEqual(
+      offsets.filter(({ high }) => high > 0).map((stored) => [stored.partition, stored.high]),
+      [[partition, 2]],
+    );
+  });
 
   it('names the format, and offers new timestamps for an old export', async () => {
     const {
