@@ -44,6 +44,8 @@ interface ShapeOptions {
   readonly avoidsFailed?: boolean;
   /** True to add `newestIds`, for a caller that stores no counters. */
   readonly readsNewestIds?: boolean;
+  /** Returns the messages of the applications, if the caller shares them with other uses. */
+  readonly readSample?: () => Promise<readonly StoredRecord[]>;
 }
 
 const maxMessages = 50;
@@ -62,14 +64,13 @@ export async function loadTopicShape(
   service: SampleSource & Pick<ClusterService, 'listOwnRanges' | 'eddy' | 'describeGroups' | 'metadata'>,
   topic: string,
   decoder: RecordDecoder,
-  { includesOwn = false, avoidsFailed = false, readsNewestIds = false }: ShapeOptions = {},
+  { includesOwn = false, avoidsFailed = false, readsNewestIds = false, readSample }: ShapeOptions = {},
 ): Promise<TopicShape | undefined> {
   const load = async (): Promise<TopicShape | undefined> => {
     // Reading gets half of the time, so that a slow partition leaves time for the schemas of the others.
-    const sample = await sampleTopic(service, topic, {
-      readTimeoutMs: timeoutMs / 2,
-      listSkipped: async () => (includesOwn ? [] : await service.listOwnRanges(topic)),
-    });
+    const listSkipped = async () => (includesOwn ? [] : await service.listOwnRanges(topic));
+    const sample = await (readSample?.() ??
+      sampleTopic(service, topic, { readTimeoutMs: timeoutMs / 2, listSkipped }));
     if (sample.length === 0) return undefined;
     const sampleOther = (name: string) => sampleTopic(service, name, { readTimeoutMs: failureTimeoutMs });
     const [records, check, newest] = await Promise.all([
@@ -180,7 +181,7 @@ export function sampleTopic(
   topic: string,
   options: SampleOptions = {},
 ): Promise<readonly StoredRecord[]> {
-  return inBackground(() => readSample(service, topic, options));
+  return inBackground(() => readNewest(service, topic, options));
 }
 
 /** Like `sampleTopic`, but returns no messages after a failure or a timeout. */
@@ -202,15 +203,14 @@ export function trySampleTopic(
   });
 }
 
-async function readSample(
+async function readNewest(
   service: SampleSource,
   topic: string,
   { readTimeoutMs = timeoutMs, listSkipped, onIncomplete, countPartitions }: SampleOptions,
 ): Promise<readonly StoredRecord[]> {
-  const [offsets, partitionCount = 0] = await Promise.all([
-    service.offsets([topic], { isolation: 'read_committed' }),
-    countPartitions?.(),
-  ]);
+  // The offsets use the cached metadata, which can lack a new topic until the count has refreshed it.
+  const partitionCount = (await countPartitions?.()) ?? 0;
+  const offsets = await service.offsets([topic], { isolation: 'read_committed' });
   if (offsets.length < partitionCount) onIncomplete?.();
   if (!offsets.some(({ low, high }) => high > low)) return [];
   const skipped = (await listSkipped?.()) ?? [];

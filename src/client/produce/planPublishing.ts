@@ -37,7 +37,8 @@ export async function planPublishing(target: PublishTopic, choices: PublishChoic
   const { mapsSchemaIds } = choices;
   if (mapsSchemaIds && registry === undefined)
     throw new OptionError('map-schema-ids', 'A schema registry is required.', { option: 'schema-registry' });
-  const defaults = new TopicEncoders(target, choices['no-schema-id']);
+  const sendSettings = createSendSettings(service, choices, onWarning);
+  const defaults = new TopicEncoders({ ...target, evidence: sendSettings.evidence }, choices['no-schema-id']);
   const chooseEncoder = async (side: RecordSide): Promise<readonly [RecordSide, PayloadEncoder][]> => {
     const encoder = (await loadSelectedEncoder(choices, side, target)) ?? (await defaults.choose(side));
     if (encoder === undefined) return [];
@@ -56,6 +57,6 @@ export async function planPublishing(target: PublishTopic, choices: PublishChoic
   return {
     encoders: new Map(entries.flat()),
     schemaTarget: { topic, registry, mapsSchemaIds, loadStated },
-    sendSettings: createSendSettings(service, choices, onWarning),
+    sendSettings,
   };
 }

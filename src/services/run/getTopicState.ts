@@ -20,15 +20,17 @@ export function getTopicState(topic: string, context: PublishContext): TopicStat
   const known = byTopic.get(topic);
   if (known !== undefined) return known;
   const warnings: string[] = [];
+  const evidence = context.sendSettings?.evidence;
   const encoders = new TopicEncoders({
     ...context,
     topic,
+    evidence,
     service: context.assumesEmptyTopics ? undefined : context.service,
     onWarning: (text, remedies) => warnings.push(withRemedies(text, remedies, context)),
   });
   const state = {
     encoders,
-    comparison: new TopicComparison({ ...context, topic, place: 'block' }),
+    comparison: new TopicComparison({ ...context, topic, place: 'block' }, evidence),
     warnings,
   };
   topicsByContext.set(context, byTopic.set(topic, state));

@@ -20,18 +20,15 @@ import { type EncoderContext, type LoadedEncoder, loadEncoder } from '../../sche
 import { SchemaDecoder } from '../../schemas/schemaDecoder.ts';
 import { isFromOtherContext } from '../../schemas/subjectContext.ts';
 import { findTopicChoice } from '../../schemas/topicChoices.ts';
-import {
-  awaitRecentMessages,
-  type RecentMessages,
-  readRecentMessages,
-  type SampleSource,
-} from '../readRecentMessages.ts';
+import { type RecentMessages, type SampleSource, TopicEvidence } from '../topicEvidence.ts';
 import { classifyPayloads } from './classifyPayloads.ts';
 import type { PayloadEncoder, PayloadEncoders } from './payloadEncoders.ts';
 
 export interface EncodedTopic extends EncoderContext {
   /** If undefined, the topic counts as empty. */
   readonly service?: SampleSource | undefined;
+  /** Shares the read of the topic with the partitioner and the warnings. */
+  readonly evidence?: TopicEvidence | undefined;
   readonly topic: string;
   onWarning?(text: string, remedies?: readonly Remedy[]): void;
 }
@@ -55,6 +52,7 @@ const noMessages: RecentMessages = {
 export class TopicEncoders {
   readonly #target: EncodedTopic;
   readonly #omitsId: boolean;
+  readonly #evidence: TopicEvidence | undefined;
   readonly #chosen = new Map<RecordSide, Promise<PayloadEncoder | undefined>>();
   #recent: Promise<RecentMessages> | undefined;
   #awaited: Promise<RecentMessages> | undefined;
@@ -63,6 +61,7 @@ export class TopicEncoders {
   constructor(target: EncodedTopic, omitsId = false) {
     this.#target = omitsId ? { ...target, registry: undefined } : target;
     this.#omitsId = omitsId;
+    this.#evidence = target.service && (target.evidence ?? new TopicEvidence(target.service));
   }
 
   /**
@@ -107,16 +106,15 @@ export class TopicEncoders {
   }
 
   async #followEvidence(side: RecordSide): Promise<PayloadEncoder | undefined> {
-    const { service, registry, choices, topic, l10n, onWarning } = this.#target;
+    const { registry, choices, topic, l10n, onWarning } = this.#target;
     const loading = this.#load(side, topicSchemaRequest);
     const [isSlow, recent] = await Promise.all([isRegistrySlow(loading), this.#readRecent()]);
     if (isSlow && (await this.#needsNoRegistry(recent, side))) return undefined;
     const loaded = await loading;
     const subject = toSubjectEvidence(loaded);
     let decision = await this.#decide(side, subject, recent);
-    const isIncomplete = recent.failure !== undefined && !recent.isDenied;
-    if (service && isIncomplete && subject.state === 'found' && decision.conflict !== undefined) {
-      this.#awaited ??= awaitRecentMessages(service, topic);
+    if (this.#evidence && subject.state === 'found' && decision.conflict !== undefined) {
+      this.#awaited ??= this.#evidence.readUntilComplete(topic);
       decision = await this.#decide(side, subject, await this.#awaited);
     }
     const { schema, conflict, warning } = decision;
@@ -159,8 +157,7 @@ export class TopicEncoders {
   }
 
   #readRecent(): Promise<RecentMessages> {
-    const { service, topic } = this.#target;
-    this.#recent ??= service === undefined ? Promise.resolve(noMessages) : readRecentMessages(service, topic);
+    this.#recent ??= this.#evidence?.read(this.#target.topic) ?? Promise.resolve(noMessages);
     return this.#recent;
   }
 }

@@ -4,7 +4,7 @@
  */
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { ClusterService } from '../../clusterService.ts';
-import { readRecentMessages } from '../readRecentMessages.ts';
+import { TopicEvidence } from '../topicEvidence.ts';
 import {
   hashKey,
   type KeyRouting,
@@ -14,41 +14,30 @@ import {
   toKeyName,
 } from './partitioner.ts';
 
-type Detection = Promise<
-  KeyRouting & {
-    /** True if the hash is only the default, because a part of the topic could not be read in time. */
-    readonly isUnread: boolean;
-  }
->;
+interface Detection extends KeyRouting {
+  /** True if the hash is only the default, because a part of the topic could not be read in time. */
+  readonly isUnread: boolean;
+}
 
 interface KeyPlacement {
   readonly key: Uint8Array;
   readonly partition: number;
 }
 
-/** Lets a preview and its send, or the blocks of a `.kafka` file, share one sample. */
-const maxAgeMs = 10_000;
 /** The limit for the probability that a hash matches the sample by chance. */
 const maxChance = 0.01;
 
-const detections = new WeakMap<ClusterService, Map<string, Detection>>();
-
-/** Never rejects. */
-export function detectPartitioner(service: ClusterService, topic: string, partitionCount: number): Detection {
-  const cache = detections.get(service) ?? new Map<string, Detection>();
-  detections.set(service, cache);
-  const cacheKey = `${topic} ${partitionCount}`;
-  const cached = cache.get(cacheKey);
-  if (cached !== undefined) return cached;
-  const detection = sampleKeys(service, topic, partitionCount);
-  cache.set(cacheKey, detection);
-  setTimeout(() => cache.delete(cacheKey), maxAgeMs).unref();
-  return detection;
-}
-
-/** The messages of applications take precedence. Eddy's own messages decide for a topic that was imported. */
-async function sampleKeys(service: ClusterService, topic: string, partitionCount: number): Detection {
-  const { applications, readAll, failure } = await readRecentMessages(service, topic);
+/**
+ * The messages of applications take precedence. Eddy's own messages decide for a topic that was imported.
+ * Never rejects.
+ */
+export async function detectPartitioner(
+  service: ClusterService,
+  topic: string,
+  partitionCount: number,
+  evidence = new TopicEvidence(service),
+): Promise<Detection> {
+  const { applications, readAll, failure } = await evidence.read(topic);
   let detected = inferPartitioner(applications, partitionCount);
   if (detected === undefined && failure === undefined)
     detected = inferPartitioner(await readAll(), partitionCount);

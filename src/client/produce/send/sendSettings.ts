@@ -1,6 +1,7 @@
 /** Selects the partitioner and the compression for one run: a command, a file, or a click on Publish. */
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import type { ClusterService, ProduceOptions } from '../../clusterService.ts';
+import { TopicEvidence } from '../topicEvidence.ts';
 import type { CompressionChoice } from './batchCompression.ts';
 import { detectPartitioner } from './detectPartitioner.ts';
 import { type KeyRouting, partitionerNames } from './partitioner.ts';
@@ -13,7 +14,11 @@ export interface SendChoices {
   readonly compression?: CompressionChoice | undefined;
 }
 
-export type SendSettings = Pick<ProduceOptions, 'choosePartitioner' | 'compression' | 'awaitsRecovery'>;
+export interface SendSettings
+  extends Pick<ProduceOptions, 'choosePartitioner' | 'compression' | 'awaitsRecovery'> {
+  /** The partitioner's evidence. The choice of the schemas and the warnings use it too. */
+  readonly evidence?: TopicEvidence;
+}
 
 /** Returns the settings of the editor and the dashboard. */
 export function followTopic(service: ClusterService): SendSettings {
@@ -29,9 +34,10 @@ export function createSendSettings(
   { partitioner = 'auto', compression }: SendChoices,
   onWarning: (text: string, remedies: readonly Remedy[]) => void,
 ): SendSettings {
+  const evidence = new TopicEvidence(service);
   const choose = async (topic: string, partitionCount: number): Promise<KeyRouting> => {
     if (partitioner !== 'auto') return { partitioner };
-    const detected = await detectPartitioner(service, topic, partitionCount);
+    const detected = await detectPartitioner(service, topic, partitionCount, evidence);
     if (detected.isUnread)
       onWarning(`Eddy could not read ${topic} to detect its partitioner, and uses murmur2.`, [
         { option: 'partitioner', goal: 'To select one, {0}.' },
@@ -41,6 +47,7 @@ export function createSendSettings(
   const chosen = new Map<string, Promise<KeyRouting>>();
   return {
     compression,
+    evidence,
     choosePartitioner(topic, partitionCount) {
       const choice = chosen.get(topic) ?? choose(topic, partitionCount);
       chosen.set(topic, choice);

@@ -21,7 +21,7 @@ export function createStages(context: StageContext): readonly PublishStage[] {
 }
 
 function createShapeStage(context: StageContext): PublishStage {
-  const { comparison = new TopicComparison(context), onWarning } = context;
+  const { comparison = new TopicComparison(context, context.produceOptions.evidence), onWarning } = context;
   let remaining = maxComparedMessages;
   return async (batch) => {
     if (remaining > 0) await comparison.check(batch.slice(0, remaining), onWarning);

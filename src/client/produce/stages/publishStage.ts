@@ -3,6 +3,7 @@ import type { RecordHeader } from '../../../formats/messages/message.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import type { ProduceOptions } from '../../clusterService.ts';
 import type { LineMessage } from '../input/messageReader.ts';
+import type { SendSettings } from '../send/sendSettings.ts';
 import type { ComparedTopic } from './shapeWarner.ts';
 import type { TopicComparison } from './topicComparison.ts';
 import type { TopicLimits } from './topicLimits.ts';
@@ -40,7 +41,7 @@ export interface PipelineOptions extends ComparedTopic {
   /** If true, the caller only validates, so no message is retained for sending. */
   readonly isDryRun?: boolean;
   /** Passed to the client with each batch. Its signal also stops reading. */
-  readonly produceOptions: ProduceOptions;
+  readonly produceOptions: ProduceOptions & SendSettings;
   /** Called once for each distinct warning. */
   onWarning(warning: PublishWarning): void;
 }

@@ -24,6 +24,7 @@ import {
 import { findTopicChoice, type TopicChoices } from '../../schemas/topicChoices.ts';
 import type { PayloadEncoders } from '../encoding/payloadEncoders.ts';
 import type { LineMessage } from '../input/messageReader.ts';
+import { TopicEvidence } from '../topicEvidence.ts';
 
 export interface ComparedTopic {
   readonly service: ClusterService;
@@ -50,11 +51,15 @@ export type ShapeWarner = (message: LineMessage) => readonly MessageWarning[];
 
 const allowMismatch: Remedy = { option: 'allow-mismatch', goal: 'If this is intended, {0}.' };
 
-export async function createShapeWarner(target: ComparedTopic): Promise<ShapeWarner> {
+export async function createShapeWarner(
+  target: ComparedTopic,
+  evidence = new TopicEvidence(target.service),
+): Promise<ShapeWarner> {
   const { service, registry, topic, root, l10n, place = 'message' } = target;
   const teamChoices = target.choices ?? (await findNearestChoices(root, root));
   const decoder = createTopicDecoder(topic, { registry, teamChoices, detects: true, skipsLarge: true, l10n });
-  const shape = await loadTopicShape(service, topic, decoder);
+  const readSample = async () => (await evidence.read(topic)).applications;
+  const shape = await loadTopicShape(service, topic, decoder, { readSample });
   const checkShape: ShapeWarner = (message) => {
     if (shape === undefined) return [];
     return compareShape(message, shape).map((warning) => ({

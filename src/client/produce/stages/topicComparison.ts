@@ -8,8 +8,8 @@ import {
   findFrameStyles,
   hasIdPrefix,
 } from '../../../formats/messages/shape/frameStyle.ts';
-import { trySampleTopic } from '../../formats/loadTopicShape.ts';
 import type { LineMessage } from '../input/messageReader.ts';
+import { TopicEvidence } from '../topicEvidence.ts';
 import type { PublishWarning } from './publishStage.ts';
 import { type ComparedTopic, createShapeWarner, type ShapeWarner } from './shapeWarner.ts';
 
@@ -18,18 +18,20 @@ const maxWarnings = 10;
 /** Inputs that share an instance share its samples, and each warning is reported once for all of them. */
 export class TopicComparison {
   readonly #target: ComparedTopic;
+  readonly #evidence: TopicEvidence;
   readonly #reported = new Set<string>();
   #shapeWarner: Promise<ShapeWarner> | undefined;
   #frameStyles: Promise<FrameStyles> | undefined;
 
-  constructor(target: ComparedTopic) {
+  constructor(target: ComparedTopic, evidence = new TopicEvidence(target.service)) {
+    this.#evidence = evidence;
     this.#target = target;
   }
 
   async check(batch: readonly LineMessage[], onWarning: (warning: PublishWarning) => void): Promise<void> {
-    this.#shapeWarner ??= createShapeWarner(this.#target);
+    this.#shapeWarner ??= createShapeWarner(this.#target, this.#evidence);
     const checkShape = await this.#shapeWarner;
-    if (batch.some(hasIdPrefix)) this.#frameStyles ??= loadFrameStyles(this.#target);
+    if (batch.some(hasIdPrefix)) this.#frameStyles ??= loadFrameStyles(this.#target.topic, this.#evidence);
     const styles = (await this.#frameStyles) ?? {};
     for (const message of batch) {
       for (const { text, remedies = [] } of [...checkShape(message), ...this.#checkFrames(message, styles)]) {
@@ -55,6 +57,6 @@ export class TopicComparison {
  * The sample includes Eddy's own messages, because one with a foreign frame is a copy of an application's
  * message. The result is only advice, so it is empty after a failure or a timeout.
  */
-async function loadFrameStyles({ service, topic }: ComparedTopic): Promise<FrameStyles> {
-  return findFrameStyles(await trySampleTopic(service, topic));
+async function loadFrameStyles(topic: string, evidence: TopicEvidence): Promise<FrameStyles> {
+  return findFrameStyles(await (await evidence.read(topic)).readAll());
 }

@@ -5,6 +5,7 @@ import type { ClusterService } from '../../../client/clusterService.ts';
 import type { ClusterInfo } from '../../../client/model.ts';
 import { detectPartitioner } from '../../../client/produce/send/detectPartitioner.ts';
 import type { KeyRouting } from '../../../client/produce/send/partitioner.ts';
+import { RecentEncoders } from '../../../client/schemas/recentEncoders.ts';
 import type { DashboardFrame } from '../viewSession.ts';
 import { inspectDraft, type TopicDefaults, type TopicNameRules } from './inspectDraft.ts';
 import type { DraftInfo } from './publishProtocol.ts';
@@ -18,6 +19,8 @@ export class DraftInspector {
   readonly #frame: DashboardFrame;
   readonly #deps: InspectorDependencies;
   readonly #onChange: () => void;
+  /** Limits the reads while the user types a key. */
+  readonly #cache = new RecentEncoders<KeyRouting>();
   #target: { readonly service: ClusterService; readonly topic: string } | undefined;
   #detected: KeyRouting | undefined;
   #isExpired = false;
@@ -56,7 +59,11 @@ export class DraftInspector {
     this.#isExpired = false;
     const target = { service, topic };
     this.#target = target;
-    const detected = await detectPartitioner(service, topic, partitionCount);
+    const detected = await this.#cache.get(
+      [service.profile.id, topic, partitionCount],
+      this.#frame.now(),
+      () => detectPartitioner(service, topic, partitionCount),
+    );
     if (this.#target !== target || isDeepStrictEqual(detected, this.#detected)) return;
     this.#detected = detected;
     this.#onChange();

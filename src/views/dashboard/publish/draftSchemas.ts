@@ -7,6 +7,7 @@ import { basename } from 'node:path';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { PayloadEncoder } from '../../../client/produce/encoding/payloadEncoders.ts';
 import type { EncodedTopic, TopicEncoders } from '../../../client/produce/encoding/topicEncoders.ts';
+import type { SendSettings } from '../../../client/produce/send/sendSettings.ts';
 import type {
   EncoderRequest,
   LoadedEncoder,
@@ -34,7 +35,7 @@ export interface FormSchemas {
   readonly l10n: Localizer;
   load(request: EncoderRequest, registry: RegistryService | undefined): Promise<LoadedEncoder>;
   openTopic(
-    target: Pick<EncodedTopic, 'service' | 'registry' | 'topic' | 'onWarning'>,
+    target: Pick<EncodedTopic, 'service' | 'evidence' | 'registry' | 'topic' | 'onWarning'>,
   ): Promise<TopicEncoders>;
   /** Prompts for a schema. Returns undefined if the user cancels. */
   pick(
@@ -75,10 +76,20 @@ export class DraftSchemas {
   }
 
   /** Adds the current encoders to the plan of a draft, and refreshes the schemas that the form shows. */
-  async loadForSend(plan: ProducerPlan, { service, registry }: SessionConnection) {
+  async loadForSend(
+    plan: ProducerPlan,
+    { service, registry }: SessionConnection,
+    { evidence }: SendSettings,
+  ) {
     const warnings: string[] = [];
     const onWarning = (text: string) => warnings.push(text);
-    const encoders = await this.#deps.openTopic({ service, registry, topic: plan.topic.text, onWarning });
+    const encoders = await this.#deps.openTopic({
+      service,
+      evidence,
+      registry,
+      topic: plan.topic.text,
+      onWarning,
+    });
     const load = (request: EncoderRequest) => this.#deps.load(request, registry);
     const loaded = await withEncoders(plan, load, (_, side) => encoders.choose(side));
     if ('failure' in loaded || Object.keys(loaded.plan.encoders ?? {}).length > 0) void this.recheck();

@@ -252,11 +252,11 @@ export class PublishSession implements ViewSession {
    * they load.
    */
   async #withSchemas(prepared: PreparedSend): Promise<PreparedSend | undefined> {
-    const { id, plan, connection } = prepared;
+    const { id, plan, connection, settings } = prepared;
     const controller = new AbortController();
     this.#abortControllers.set(id, controller);
     controller.signal.addEventListener('abort', () => this.#postProblems(id, []));
-    const loading = this.#schemas.loadForSend(plan, connection);
+    const loading = this.#schemas.loadForSend(plan, connection, settings);
     const loaded = await loading.finally(() => this.#abortControllers.delete(id));
     if (controller.signal.aborted) return undefined;
     if ('plan' in loaded) return { ...prepared, ...loaded };

@@ -1,4 +1,4 @@
-/** Reads the messages from which publishing takes a topic's schema and partitioner. */
+/** Reads the messages from which publishing takes a topic's schema, partitioner and shape. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { monotonicNow } from '../../base/clock.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
@@ -18,15 +18,52 @@ export interface RecentMessages {
   readonly isDenied: boolean;
 }
 
+type ReadLimits = { readonly readTimeoutMs?: number };
+
 /** The time for which the client waits for the response to any request. */
 const requestTimeoutMs = 10_000;
 const retryDelayMs = 250;
 
-/** Never rejects. By default, it has the short time limit of a sample. */
-export async function readRecentMessages(
+/** The recent messages for one command, run or click on Publish. Its methods never reject. */
+export class TopicEvidence {
+  readonly #service: SampleSource;
+  readonly #reads = new Map<string, Promise<RecentMessages>>();
+
+  constructor(service: SampleSource) {
+    this.#service = service;
+  }
+
+  /**
+   * Reads a topic once, by default with the short time limit of a sample. A failed read is not cached,
+   * because the cluster may have recovered when the next caller needs the result.
+   */
+  async read(topic: string, limits: ReadLimits = {}): Promise<RecentMessages> {
+    const reading = this.#reads.get(topic) ?? readRecentMessages(this.#service, topic, limits);
+    this.#reads.set(topic, reading);
+    const recent = await reading;
+    if (!isFinal(recent) && this.#reads.get(topic) === reading) this.#reads.delete(topic);
+    return recent;
+  }
+
+  /** Like `read`, but it waits for a slow broker or for the election of a leader. */
+  async readUntilComplete(topic: string): Promise<RecentMessages> {
+    const deadline = monotonicNow() + requestTimeoutMs;
+    for (;;) {
+      const recent = await this.read(topic, { readTimeoutMs: requestTimeoutMs });
+      if (isFinal(recent) || monotonicNow() > deadline) return recent;
+      await sleep(retryDelayMs);
+    }
+  }
+}
+
+function isFinal({ failure, isDenied }: RecentMessages): boolean {
+  return failure === undefined || isDenied;
+}
+
+async function readRecentMessages(
   service: SampleSource,
   topic: string,
-  limits: { readonly readTimeoutMs?: number } = {},
+  limits: ReadLimits,
 ): Promise<RecentMessages> {
   let hasOwn = false;
   let all: Promise<readonly StoredRecord[]> | undefined;
@@ -50,14 +87,4 @@ export async function readRecentMessages(
   const readAll = async (): Promise<readonly StoredRecord[]> =>
     hasOwn ? await trySampleTopic(service, topic, limits) : applications;
   return { ...status, applications, readAll: () => (all ??= readAll()) };
-}
-
-/** Like `readRecentMessages`, but it waits for a slow broker or for the election of a leader. */
-export async function awaitRecentMessages(service: SampleSource, topic: string): Promise<RecentMessages> {
-  const deadline = monotonicNow() + requestTimeoutMs;
-  for (;;) {
-    const recent = await readRecentMessages(service, topic, { readTimeoutMs: requestTimeoutMs });
-    if (recent.failure === undefined || recent.isDenied || monotonicNow() > deadline) return recent;
-    await sleep(retryDelayMs);
-  }
 }
