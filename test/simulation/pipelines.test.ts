@@ -40,7 +40,7 @@ const checkers: Readonly<Record<string, (history: PipelineHistory) => void>> = {
   'stays below the ceiling, and delays a request for over 5 s only near it': (history) => {
     const { maxHeldBytes, producers, blocked, hasKills } = history;
     assert.ok(maxHeldBytes <= (limitBytes * 5) / 4, `${maxHeldBytes / limitBytes} times the limit`);
-    if (hasKills || maxHeldBytes > (limitBytes * 9) / 8) return;
+    if (hasKills || maxHeldBytes > limitBytes) return;
     for (const { topic, maxLatencyMs } of [...producers, ...(blocked ? [blocked] : [])])
       assert.ok(maxLatencyMs <= 5_100, `${topic} waited ${maxLatencyMs} ms`);
   },

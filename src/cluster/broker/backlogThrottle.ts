@@ -24,6 +24,8 @@ const maxDelayMs = 5_000;
  * times out and retries. The rest below the ceiling is for other topics.
  */
 export const nearCeilingRatio = 19 / 16;
+/** The same for topics without a grace, if a group may need the rest to flush its own output. */
+const ownOutputRatio = 17 / 16;
 /** Writers get this part of what a commit frees, so that their buffered messages do not expire. */
 const creditRatio = 1 / 2;
 /**
@@ -45,6 +47,10 @@ export class BacklogThrottle {
   readonly #topics = new Map<string, TopicState>();
   /** The topics that have a grace. */
   readonly #graceIds = new Set<string>();
+  /** The first of its own topics that each overdue group has a grace for. */
+  readonly #flushedTopics = new Map<string | undefined, string>();
+  /** The time at which the grace of such a topic has last led to a commit, by topic ID. */
+  readonly #flushedAtMs = new Map<string, number>();
   #isNearCeiling = false;
 
   get isActive(): boolean {
@@ -57,9 +63,10 @@ export class BacklogThrottle {
   }
 
   /** Applies a new measurement. */
-  update(backlogs: readonly LargeBacklog[], usage: LimitUsage, now: number): void {
+  update(measured: readonly LargeBacklog[], usage: LimitUsage, now: number): void {
+    const backlogs = measured.flatMap((backlog) => this.#adjustShare(backlog, now));
     const large = new Map(backlogs.map((backlog) => [backlog.topic.id, backlog]));
-    this.#restartWaits(large);
+    this.#restartWaits(large, now);
     for (const [topicId, state] of this.#topics) {
       if (large.has(topicId)) continue;
       if (now >= state.delayedAtMs + reportMs) this.#topics.delete(topicId);
@@ -73,12 +80,24 @@ export class BacklogThrottle {
     this.#updateGrace(backlogs, usage, now);
   }
 
+  /**
+   * A topic whose grace has recently led to a commit is its group's own output. It gets all room, because the
+   * group reads no input while it waits.
+   */
+  #adjustShare(backlog: LargeBacklog, now: number): readonly LargeBacklog[] {
+    if (now >= (this.#flushedAtMs.get(backlog.topic.id) ?? Number.NEGATIVE_INFINITY) + stuckMs)
+      return [backlog];
+    return backlog.sizeBytes > backlog.roomBytes ? [{ ...backlog, shareBytes: backlog.roomBytes }] : [];
+  }
+
   /** A group that commits one of its large backlogs is not stuck, and may read the others later. */
-  #restartWaits(large: ReadonlyMap<string, LargeBacklog>): void {
+  #restartWaits(large: ReadonlyMap<string, LargeBacklog>, now: number): void {
     const activeGroupIds = new Set<string | undefined>();
-    for (const [topicId, { backlog, isLarge }] of this.#topics) {
-      if (isLarge && large.get(topicId)?.positionKey !== backlog.positionKey)
-        activeGroupIds.add(backlog.groupId);
+    for (const [topicId, state] of this.#topics) {
+      if (state.isLarge && hasCommitted(state, large.get(topicId))) activeGroupIds.add(state.backlog.groupId);
+    }
+    for (const [groupId, topicId] of this.#flushedTopics) {
+      if (activeGroupIds.has(groupId)) this.#flushedAtMs.set(topicId, now);
     }
     for (const state of this.#topics.values()) {
       if (activeGroupIds.has(state.backlog.groupId)) state.waitStartMs = undefined;
@@ -87,16 +106,19 @@ export class BacklogThrottle {
 
   #updateGrace(backlogs: readonly LargeBacklog[], { limitBytes, usedBytes }: LimitUsage, now: number): void {
     const flushBytes = limitBytes * flushRatio;
-    this.#isNearCeiling = usedBytes > limitBytes * nearCeilingRatio;
+    const maxRatio = backlogs.some(({ hasOtherInput }) => hasOtherInput) ? ownOutputRatio : nearCeilingRatio;
+    this.#isNearCeiling = usedBytes > limitBytes * maxRatio;
     this.#graceIds.clear();
-    if (this.#isNearCeiling) return;
+    this.#flushedTopics.clear();
+    if (usedBytes > limitBytes * nearCeilingRatio) return;
     for (const { backlog, waitStartMs = now } of this.#topics.values()) {
       if (now < waitStartMs + overdueMs || now >= waitStartMs + stuckMs) continue;
       const own = listOwnOutputs(backlog, backlogs, now - waitStartMs - overdueMs);
+      if (own[0] !== undefined) this.#flushedTopics.set(backlog.groupId, own[0].topic.id);
       for (const { topic, sizeBytes, shareBytes } of own)
         if (sizeBytes < shareBytes + flushBytes) this.#graceIds.add(topic.id);
       // The backlog of another group shrinks without this commit, so it needs less room.
-      for (const { topic, sizeBytes, groupId } of backlogs)
+      for (const { topic, sizeBytes, groupId } of this.#isNearCeiling ? [] : backlogs)
         if (groupId !== backlog.groupId && sizeBytes < flushBytes) this.#graceIds.add(topic.id);
     }
   }
@@ -131,6 +153,7 @@ export class BacklogThrottle {
 
   remove(topicId: string): void {
     this.#topics.delete(topicId);
+    this.#flushedAtMs.delete(topicId);
   }
 
   list(now: number): readonly ThrottledTopic[] {
@@ -157,10 +180,16 @@ function createState(backlog: LargeBacklog, delayedAtMs = Number.NEGATIVE_INFINI
   };
 }
 
+/** @param next undefined if the backlog has returned to its share */
+function hasCommitted({ backlog }: TopicState, next: LargeBacklog | undefined): boolean {
+  return next === undefined || (next.positionKey !== undefined && next.positionKey !== backlog.positionKey);
+}
+
 function updateState(state: TopicState, backlog: LargeBacklog): void {
   const previous = state.backlog;
-  state.backlog = backlog;
-  if (backlog.positionKey === previous.positionKey) return;
+  const isCommit = hasCommitted(state, backlog);
+  state.backlog = { ...backlog, positionKey: backlog.positionKey ?? previous.positionKey };
+  if (!isCommit) return;
   const freedBytes = Math.max(0, previous.sizeBytes - backlog.sizeBytes);
   state.creditBytes = Math.min(state.creditBytes, 0) + freedBytes * creditRatio;
   state.rejectionReason = undefined;

@@ -11,8 +11,13 @@ export interface LargeBacklog {
   readonly groupId: string | undefined;
   readonly sizeBytes: number;
   readonly shareBytes: number;
-  /** Changes with each commit of the slowest group, also with a first one that equals its fetch offset. */
-  readonly positionKey: string;
+  /** The size at which the cluster would reach its limit. */
+  readonly roomBytes: number;
+  /**
+   * Changes with each commit of the slowest group, also with a first one that equals its fetch offset.
+   * Undefined while a coordinator or a leader is unavailable.
+   */
+  readonly positionKey: string | undefined;
   /** True if the group also has a backlog in another topic, so this one may be its own output. */
   readonly hasOtherInput: boolean;
 }
@@ -53,19 +58,22 @@ export function measureBacklogs(
   for (const topic of topics) {
     const sizeBytes = sizesBytes.get(topic.id) ?? 0;
     if (sizeBytes <= limitBytes * minShareRatio) continue;
-    const roomBytes = limitBytes - usedBytes + deletableBytes + sizeBytes;
+    const sharedBytes = limitBytes - usedBytes + deletableBytes + sizeBytes;
     // A write to a backlog trims no other topic below the size of its own.
-    const reachableBytes = topics.reduce(
+    const roomBytes = topics.reduce(
       (sum, other) => sum + measureDeletableBytes(other, sizesBytes, topic.sizeBytes),
       limitBytes - usedBytes + topic.sizeBytes - (retainedBytes.get(topic.id) ?? 0),
     );
     // A backlog can equal the room that it leaves: half of the limit for one, or a third each for two.
-    const shareBytes = Math.min(roomBytes / 2, reachableBytes);
-    if (sizeBytes <= shareBytes || getMaxRetainedBytes(topic) <= reachableBytes) continue;
-    const positionKey = topic.leaders.map((leader) => toKey(positions.get(leader))).join();
+    const shareBytes = Math.min(sharedBytes / 2, roomBytes);
+    if (sizeBytes <= shareBytes || getMaxRetainedBytes(topic) <= roomBytes) continue;
     const groupId = findLaggingGroup(topic, positions)?.groupId;
+    const isKnown = groupId !== undefined && !topic.hasOfflineRecords;
+    const positionKey = isKnown
+      ? topic.leaders.map((leader) => toKey(positions.get(leader))).join()
+      : undefined;
     const hasOtherInput = topics.some((other) => other !== topic && isBehind(groupId, other, positions));
-    large.push({ topic, groupId, sizeBytes, shareBytes, positionKey, hasOtherInput });
+    large.push({ topic, groupId, sizeBytes, shareBytes, roomBytes, positionKey, hasOtherInput });
   }
   return { totalBytes, retainedBytes, large };
 }
