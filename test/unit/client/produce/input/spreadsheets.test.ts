@@ -148,6 +148,16 @@ describe('the separator of a table', () => {
       assert.deepEqual((await read(text, options)).values, ['{"size, net":1.5,"count":2}']);
   });
 
+  it('must be stated if a tab and a comma fit in a .csv file', async () => {
+    assert.match((await read('a,b\tc\nx,y\tz\n')).error, /^1 The separator is not clear/);
+  });
+
+  it('is not the comma of a title that is padded or ends with an empty line', async () => {
+    for (const title of ['Loans, May\n\n', 'Loans, May;;\n'])
+      assert.deepEqual((await read(`${title}a;b;c\nx;y;1\n`)).values, ['{"a":"x","b":"y","c":1}'], title);
+    assert.match((await read('Loans, May\na;b;c\nx;y;1\n')).error, /^1 The separator is not clear/);
+  });
+
   it('is a tab in a .tsv file whose header has one', async () => {
     const options = { fileName: 'a.TSV' };
     assert.deepEqual((await read('a, b\tc\nx, y\tz\n', options)).values, ['{"a, b":"x, y","c":"z"}']);
@@ -194,6 +204,10 @@ describe('the lines around the rows of a table', () => {
   it('need a header, also if the first row repeats a cell', async () => {
     assert.match((await read('7;bolt;7\n8;nut;9\n')).error, /^1 A CSV file needs a first line/);
     assert.match((await read('a;b;a\n8;nut;9\n')).error, /^1 Two columns are named "a"/);
+  });
+
+  it('include a message with only an empty string', async () => {
+    assert.deepEqual((await read('key,value\n,""\n,\n')).values, ['']);
   });
 
   it('include a row that is named like the column of a message', async () => {
