@@ -22,6 +22,8 @@ const samples = {
   none: [],
   charge: [charge],
   refund: [refund],
+  twoRefunds: [refund, refund],
+  renamedCharge: [framed('Payment', 'main')],
   refundAndCharge: [refund, charge],
   refundAndFee: [refund, fee],
   halfRefund: [refund, ...repeat('json', 1)],
@@ -53,6 +55,8 @@ const table: Record<SampleName, readonly [string, string, string, string]> = {
   none: ['subject', 'typed', 'typed', 'registryFailure'],
   charge: ['main 2/subject', 'main 2/main latest', 'noRegistry', 'registryFailure'],
   refund: ['refunds 2/refunds latest', 'refunds 2/refunds latest', 'noRegistry', 'registryFailure'],
+  twoRefunds: ['refunds 2/refunds latest', 'refunds 2/refunds latest', 'noRegistry', 'registryFailure'],
+  renamedCharge: ['main 2/subject', 'main 2/main latest', 'noRegistry', 'registryFailure'],
   refundAndCharge: ['main 2/subject', 'severalTypes', 'noRegistry', 'registryFailure'],
   refundAndFee: ['severalTypes', 'severalTypes', 'noRegistry', 'registryFailure'],
   halfRefund: ['refunds 2/refunds latest', 'typed', 'typed', 'registryFailure'],
@@ -67,7 +71,7 @@ const table: Record<SampleName, readonly [string, string, string, string]> = {
 };
 const columns = ['found', 'absent', 'noRegistry', 'failed'];
 /** Eddy's own messages refine the subject only if they use it. */
-const usesSubject: readonly SampleName[] = ['charge', 'refundAndCharge', 'foreignFrame'];
+const usesSubject: readonly SampleName[] = ['charge', 'renamedCharge', 'refundAndCharge', 'foreignFrame'];
 
 function findExpected(
   side: RecordSide,

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
+import { brokerError } from '../../../../../src/client/errors.ts';
 import { EncodingError, encodeTexts } from '../../../../../src/client/produce/encoding/payloadEncoders.ts';
 import { type PublishChoices, planPublishing } from '../../../../../src/client/produce/planPublishing.ts';
 import { RegistryError, type RegistryService } from '../../../../../src/client/schemas/registryService.ts';
+import { errorCodes } from '../../../../../src/formats/protocol/errors.ts';
 import { useTemporaryProjects } from '../../../services/project/compose/temporaryProject.ts';
 import { listedRegistry, orderSchema } from '../../schemas/listedRegistry.ts';
 import { readInput } from '../input/readInput.ts';
@@ -199,5 +201,21 @@ describe('the schema of new JSON', () => {
     const kcat = { topic: 'a', partition: 0, offset: 3, tstype: 'create', ts: 1, broker: 1, key: null };
     const decoded = JSON.stringify({ ...kcat, payload: { id: 1 }, value_schema_id: 7 });
     assert.equal(await publish('orders', listedRegistry, { input: decoded }), order);
+  });
+});
+
+describe('a login without the Read permission', () => {
+  it('follows the subject, and does not repeat the read', async () => {
+    const target = await createTarget('orders', listedRegistry, { recent: fromHex(plain) });
+    let readCount = 0;
+    target.service.read = () => {
+      readCount++;
+      return Promise.reject(brokerError(errorCodes.TOPIC_AUTHORIZATION_FAILED));
+    };
+    const { encoders, sendSettings } = await planPublishing(target, {});
+    await sendSettings.choosePartitioner?.('orders', 2);
+    const { messages } = await readInput(line, { encoders });
+    assert.equal(Buffer.from(messages[0]?.value ?? []).toString('hex'), order);
+    assert.equal(readCount, 1);
   });
 });
