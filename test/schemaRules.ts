@@ -5,10 +5,7 @@ const encoding = 'src/client/produce/encoding';
 
 /** The files that may use each name. */
 const usersByName: Readonly<Record<string, readonly string[]>> = {
-  chooseSchema: [
-    'src/formats/messages/chooseSchema.ts',
-    `${encoding}/topicEncoders.ts`,
-  ],
+  chooseSchema: ['src/formats/messages/chooseSchema.ts', `${encoding}/topicEncoders.ts`],
   // `--value-message` alone selects the topic's subject.
   topicSchemaRequest: [`${encoding}/topicEncoders.ts`, `${encoding}/selectedEncoder.ts`],
 };
@@ -21,6 +18,7 @@ export function findSchemaChoices(path: string, text: string): readonly string[]
   const names = Object.keys(usersByName).filter(
     (name) => !usersByName[name]?.includes(path) && new RegExp(`import \\{[^}]*\\b${name}\\b`).test(code),
   );
-  if (!emptyOriginUsers.includes(path) && code.includes("parseSchemaOrigin('')")) names.push('an empty origin');
+  if (!emptyOriginUsers.includes(path) && code.includes("parseSchemaOrigin('')"))
+    names.push('an empty origin');
   return names.map((name) => `${path} uses ${name}, but must get the topic's schema from TopicEncoders`);
 }

@@ -26,15 +26,15 @@ const checkers: Readonly<Record<string, (history: PipelineHistory) => void>> = {
   },
 
   'names the topic and the group of each slowed or rejected write': (history) => {
-    const { producers, blocked, reports, hasKills, lastUsage } = history;
+    const { producers, blocked, reports, hasKills } = history;
     for (const { topic, maxLatencyMs } of hasKills ? [] : producers) {
       const isReported = [...reports].some((report) => report.startsWith(`${topic} `));
       assert.ok(maxLatencyMs < 2_000 || isReported, topic);
     }
     if (blocked === undefined) return;
-    assert.ok(reports.has('blocked billing'));
+    assert.ok(reports.has('blocked billing slowed'));
     assert.match(blocked.rejections.join(), /running group billing .* of blocked\./);
-    assert.ok(lastUsage.refusing || hasKills);
+    assert.ok(reports.has('blocked billing rejected'));
   },
 
   'stays below the ceiling, and delays a request for over 5 s only near it': (history) => {

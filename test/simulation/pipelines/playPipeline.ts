@@ -1,5 +1,4 @@
 /** Generates a pipeline with bystanders from a seed, runs a load through it, and records what the checkers need. */
-import type { MemoryUsage } from '../../../src/cluster/broker/memoryUsage.ts';
 import { limitBytes, PipelineCluster, type Program } from './pipelineCluster.ts';
 import { messageBytes, PipelineProducer } from './pipelineProducer.ts';
 import { PipelineStage, repartitionTopic, type StageOptions } from './pipelineStage.ts';
@@ -18,9 +17,8 @@ export interface PipelineHistory {
   readonly losses: readonly string[];
   readonly isFixtureTrimmed: boolean;
   readonly maxHeldBytes: number;
-  /** The reports of slowed topics, as `topic group`. */
+  /** The reports of throttled topics, as `topic group slowed` or `topic group rejected`. */
   readonly reports: ReadonlySet<string>;
-  readonly lastUsage: MemoryUsage;
 }
 
 const mebibyte = 2 ** 20;
@@ -83,13 +81,16 @@ export function playPipeline(place: 'in memory' | 'on disk', seed: number): Pipe
     (blocked === undefined || blocked.rejections.length > 0);
   const hasFailed = (): boolean => producers.some(({ rejections }) => rejections.length > 0);
   cluster.run(() => isDone() || hasFailed(), 3_600_000);
+  const hasFinished = isDone();
+  // The observer has yet to read the last state.
+  cluster.run(() => false, 200);
   const plans = stages.map(({ options: { routes, ...options } }) => ({
     ...options,
     transactional: routes[0]?.output?.transactionalId,
   }));
   return {
     description: JSON.stringify({ shape, isPrefilled, neighbour, hasKills, plans }),
-    hasFinished: isDone(),
+    hasFinished,
     hasKills,
     producers,
     bystanders,
@@ -97,7 +98,6 @@ export function playPipeline(place: 'in memory' | 'on disk', seed: number): Pipe
     ...observed,
     losses: [...observed.losses],
     isFixtureTrimmed: (cluster.findLeader('fixture', 0)?.log.logStartOffset ?? 0) > 0,
-    lastUsage: cluster.test.cluster.memoryLimit.usage,
   };
 }
 
@@ -184,7 +184,8 @@ function* observe(
     }
     const { heldBytes, throttledTopics = [] } = cluster.test.cluster.memoryLimit.usage;
     observed.maxHeldBytes = Math.max(observed.maxHeldBytes, heldBytes);
-    for (const { name, groupId } of throttledTopics) observed.reports.add(`${name} ${groupId}`);
+    for (const { name, groupId, rejectionReason } of throttledTopics)
+      observed.reports.add(`${name} ${groupId} ${rejectionReason === undefined ? 'slowed' : 'rejected'}`);
     yield* cluster.sleep(100);
   }
 }
