@@ -52,7 +52,7 @@ describe("the dashboard's header", () => {
       await consumer.run({ autoCommit: false, eachMessage: async () => {} });
       await consumer.commitOffsets([{ topic: 'clicks', partition: 0, offset: '0' }]);
       await producer.connect();
-      for (let count = 0; count < 11; count++)
+      for (let count = 0; count < 12; count++)
         await producer.send({ topic: 'clicks', messages: [{ value: Buffer.alloc(900_000) }] });
       const slowed = page.locator('.strip .header-notice');
       await slowed.getByText('Writes to clicks are slowed · waiting for billing').waitFor();
