@@ -53,6 +53,30 @@ export const allowedSkips: readonly AllowedSkip[] = [
     reason: 'The consumer protocol needs Kafka 4.',
   },
   {
+    file: 'test/conformance/eddy/publishWait.test.ts',
+    title: 'reports a dead letter',
+    clusters: kafkaClusters,
+    reason: 'Only Eddy links a dead letter to its message.',
+  },
+  {
+    file: 'test/conformance/eddy/publishWait.test.ts',
+    title: 'finds one failure',
+    clusters: kafkaClusters,
+    reason: 'Only Eddy links a dead letter to its message.',
+  },
+  {
+    file: 'test/conformance/eddy/publishWait.test.ts',
+    title: 'follows a retry copy',
+    clusters: kafkaClusters,
+    reason: 'Only Eddy links a dead letter to its message.',
+  },
+  {
+    file: 'test/conformance/eddy/publishWait.test.ts',
+    title: 'notes that a share group',
+    clusters: oldKafkaClusters,
+    reason: 'Share groups need Kafka 4.',
+  },
+  {
     file: 'test/conformance/eddy/terminalAdmin.test.ts',
     title: 'registers, lists and prints a schema',
     clusters: kafkaClusters,

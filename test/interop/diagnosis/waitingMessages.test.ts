@@ -133,16 +133,33 @@ describe('the messages that wait for a group', function () {
       groups.map((group) => new ProgressReader(otherKafka).addProgress([group])),
     );
     const received = await consume(topic);
+    const hasOpenTransaction = transactions.size > 0;
     for (const writer of [0, 1] as const) await apply(topic, { type: 'abort', writer });
-    const expected = commits
-      .map((commit) => received.filter((offset) => offset >= commit))
-      .map((offsets) => [offsets.length, offsets[0], false]);
-    for (const result of [onEddy, onOtherKafka.flat()]) {
-      const partitions = result.map(({ progress }) => progress?.partitions[0]);
-      assert.deepEqual(
-        partitions.map((item) => [item?.waiting, item?.next, item?.isApproximate]),
-        expected,
-      );
+    await eventually('the markers of the aborted transactions', async () => {
+      const open = await client.admin.describeOpenTransactions(0);
+      return open.length === 0 || undefined;
+    });
+    // The messages behind an open transaction also wait, but the consumer receives them only now.
+    const waiting = await consume(topic);
+    const expected = commits.map((commit) => ({
+      waiting: waiting.filter((offset) => offset >= commit).length,
+      next: received.find((offset) => offset >= commit),
+      isApproximate: false,
+    }));
+    const [eddyResults, otherResults] = [onEddy, onOtherKafka.flat()].map((result) =>
+      result.map(({ progress }) => {
+        const { waiting, next, isApproximate } = progress?.partitions[0] ?? {};
+        return { waiting, next, isApproximate };
+      }),
+    );
+    assert.deepEqual(eddyResults, expected);
+    // On another Kafka, the count behind an open transaction is an upper bound.
+    for (const [index, exact] of expected.entries()) {
+      const result = otherResults?.[index];
+      if (hasOpenTransaction && result?.isApproximate) {
+        assert.ok((result.waiting ?? -1) >= exact.waiting);
+        assert.equal(result.next, exact.next);
+      } else assert.deepEqual(result, exact);
     }
     return compactedCount;
   }
