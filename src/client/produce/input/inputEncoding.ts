@@ -80,7 +80,7 @@ export async function* convertToUtf8(
   chunks: AsyncIterable<Buffer> | Iterable<Buffer>,
   encoding: TextEncoding,
 ): AsyncGenerator<Buffer> {
-  // The strict decoder does not report a position, and the other one cannot tell an error from a real U+FFFD.
+  // The strict decoder reports no position. The lenient one decodes an error and a real U+FFFD alike.
   const [decoder, strictDecoder] = [createDecoder(encoding), createDecoder(encoding, { fatal: true })];
   let line = 1;
   function* convert(text: string, validate: () => void): Generator<Buffer> {
