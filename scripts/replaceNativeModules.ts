@@ -3,7 +3,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
-import { rename } from '../src/base/retryingFs.ts';
+import { rename } from '../src/base/files/retryingFs.ts';
 
 const replacements: Readonly<Record<string, string>> = {
   '@vscode/spdlog/index.js': 'logWriter.ts',

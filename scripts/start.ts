@@ -6,7 +6,7 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { rm } from '../src/base/retryingFs.ts';
+import { rm } from '../src/base/files/retryingFs.ts';
 import { createUsedWorkspace } from '../test/browser/usedScene/createUsedWorkspace.ts';
 import { codeServerCache, hasCodeServer, installCodeServer, installExtension, isFree } from './codeServer.ts';
 import { tryOpenDesktop } from './desktopCode.ts';

@@ -5,8 +5,8 @@
 
 import { join } from 'node:path';
 import * as vscode from 'vscode';
-import { every } from './base/every.ts';
-import { getUserStateFolder } from './base/userStateFolder.ts';
+import { every } from './base/async/every.ts';
+import { getUserStateFolder } from './base/files/userStateFolder.ts';
 import { registerActivities } from './editor/activities/activityCommands.ts';
 import { notifyStoppedActivities } from './editor/activities/stoppedNotice.ts';
 import { registerClusterCommands } from './editor/clusters/clusterCommands.ts';

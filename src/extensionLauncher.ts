@@ -3,7 +3,7 @@
  * compiling that bundle takes most of the activation time.
  */
 import { join } from 'node:path';
-import { loadWithCodeCache } from './base/codeCache.ts';
+import { loadWithCodeCache } from './base/process/codeCache.ts';
 import type * as Extension from './extension.ts';
 
 const bundle = loadWithCodeCache<typeof Extension>(join(__dirname, 'extensionMain.cjs'), 'extension');

@@ -164,11 +164,11 @@ describe('violations of the code rules', () => {
   );
   itReports(
     'reports an import of an impure base file by pure code',
-    findForbiddenImports('src/analysis/scan/a.ts', "import '../../base/retry.ts';"),
+    findForbiddenImports('src/analysis/scan/a.ts', "import '../../base/async/retry.ts';"),
   );
   itReports(
     'reports an import of an impure base file by the webview',
-    findForbiddenImports('webview/a.ts', "import '../src/base/retry.ts';"),
+    findForbiddenImports('webview/a.ts', "import '../src/base/async/retry.ts';"),
   );
   for (const text of ['Date.now()', 'new Date()', 'Math.random()', 'async () => 1', 'await a']) {
     itReports(
@@ -315,7 +315,7 @@ describe('Biome reports an error', () => {
     ]),
     ...nodeFolders.flatMap((name) => imports(`src/${name}`, 'vscode', '@types/vscode', 'zod', 're2js')),
     ...imports('src/base/errors.ts', 'node:fs'),
-    ['noRestrictedGlobals', 'src/base/timeText.ts', 'setTimeout(a);'],
+    ['noRestrictedGlobals', 'src/base/time/timeText.ts', 'setTimeout(a);'],
     ...imports('src/services/threads', 'node:buffer'),
     ...imports('src/views/sidebar', 'node:fs/promises', 'vscode'),
     ...imports(

@@ -18,9 +18,15 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'formats/kafkaFile': ['formats/faults', 'formats/schema'],
   'formats/messages': ['formats/kafkaFile', 'formats/schema'],
   'formats/naming': ['formats/messages', 'formats/schema'],
-  'cluster/broker': ['formats/faults', 'formats/protocol'],
+  'cluster/broker': ['cluster/removalCause.ts', 'formats/faults', 'formats/protocol'],
   'cluster/registry': ['formats/schema'],
-  'cluster/diagnosis': ['formats/messages', 'formats/naming', 'formats/protocol', 'formats/schema'],
+  'cluster/diagnosis': [
+    'cluster/removalCause.ts',
+    'formats/messages',
+    'formats/naming',
+    'formats/protocol',
+    'formats/schema',
+  ],
   'cluster/server': [
     'cluster/broker',
     'cluster/diagnosis',

@@ -1,8 +1,8 @@
 /** A localizer that also formats numbers and times. */
 
 import { englishLocalizer, type Localizer } from './localizer.ts';
-import { getLocalZoneName } from './pageTimeZone.ts';
-import { toDateTimeText, toTimeText } from './timeText.ts';
+import { getLocalZoneName } from './time/pageTimeZone.ts';
+import { toDateTimeText, toTimeText } from './time/timeText.ts';
 
 export interface FormattingLocalizer extends Localizer {
   /** A language tag such as `ko`. */

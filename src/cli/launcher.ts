@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 /** The source of `dist/cli.cjs`. It runs the bundle of `cli.ts`, with one code cache entry per command. */
 import { join } from 'node:path';
-import { checkNodeVersion } from '../base/checkNodeVersion.ts';
-import { runWithCodeCache } from '../base/codeCache.ts';
+import { checkNodeVersion } from '../base/process/checkNodeVersion.ts';
+import { runWithCodeCache } from '../base/process/codeCache.ts';
 import { hasHelpOption } from './help/helpOption.ts';
 
 const versionError = checkNodeVersion();

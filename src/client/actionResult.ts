@@ -1,7 +1,8 @@
 /** The result of executing a plan, and its text for the user. */
-import { formatLimitedList } from '../base/formatLimitedList.ts';
+
+import type { TopicPartition } from '../base/kafka/topicPartition.ts';
 import { englishLocalizer, type LocalizableText, type Localizer } from '../base/localizer.ts';
-import type { TopicPartition } from '../base/topicPartition.ts';
+import { formatLimitedList } from '../base/text/formatLimitedList.ts';
 import { formatPartition } from '../cluster/diagnosis/clusterState.ts';
 import { errorCodes } from '../formats/protocol/errors.ts';
 import type { PartitionResults } from './adminService.ts';

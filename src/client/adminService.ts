@@ -3,7 +3,7 @@
  * completely. After a partial failure, it returns the successful results together with the errors.
  */
 
-import type { TopicPartition } from '../base/topicPartition.ts';
+import type { TopicPartition } from '../base/kafka/topicPartition.ts';
 import type { KafkaError } from './errors.ts';
 import type { PartitionOffset } from './model.ts';
 

@@ -2,7 +2,7 @@
  * Determines whether the lists of topics and groups are complete. It sends no request, because Kafka logs a
  * denial for a query of the cluster permissions, even for the authorized operations of DescribeCluster.
  */
-import type { Completeness, ListCompleteness } from '../base/completeness.ts';
+import type { Completeness, ListCompleteness } from '../base/kafka/completeness.ts';
 import type { ClusterService } from './clusterService.ts';
 import type { ClusterInfo, GroupDetail } from './model.ts';
 

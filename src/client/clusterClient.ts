@@ -4,7 +4,7 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { partitionKey, type TopicPartition } from '../base/topicPartition.ts';
+import { partitionKey, type TopicPartition } from '../base/kafka/topicPartition.ts';
 import type { RecordToSend } from '../formats/messages/message.ts';
 import { listGroupsApi } from '../formats/protocol/messages/listGroups.ts';
 import type { PublishedRange } from '../formats/protocol/publishedRange.ts';

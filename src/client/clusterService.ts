@@ -3,7 +3,7 @@
  * client that implements them. Every method rejects with a `KafkaError`.
  */
 
-import type { TopicPartition } from '../base/topicPartition.ts';
+import type { TopicPartition } from '../base/kafka/topicPartition.ts';
 import type {
   ReceivedRecord,
   RecordToSend,

@@ -1,7 +1,7 @@
 /** Explains why a position is after the last message. Reads and offset resets share these texts. */
 import type { Localizer } from '../base/localizer.ts';
-import { parseTime } from '../base/parseTime.ts';
-import { expandCompactTime } from '../base/pastedTime.ts';
+import { parseTime } from '../base/time/parseTime.ts';
+import { expandCompactTime } from '../base/time/pastedTime.ts';
 
 /** Returns the date that the digits of an offset spell, such as `2026-12-30`. */
 export function findSpelledDate(offset: number): string | undefined {

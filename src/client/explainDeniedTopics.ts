@@ -1,6 +1,6 @@
 /** Distinguishes a topic that the user may not describe from one that does not exist. */
 import { englishLocalizer, type Localizer } from '../base/localizer.ts';
-import { isPattern } from '../base/wildcard.ts';
+import { isPattern } from '../base/text/wildcard.ts';
 import type { AdminService } from './adminService.ts';
 
 export interface TopicAccessService {

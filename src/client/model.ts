@@ -3,8 +3,8 @@
  * tests. It contains only types.
  */
 
-import type { Completeness } from '../base/completeness.ts';
-import type { TopicPartition } from '../base/topicPartition.ts';
+import type { Completeness } from '../base/kafka/completeness.ts';
+import type { TopicPartition } from '../base/kafka/topicPartition.ts';
 import type { GroupProgress } from '../cluster/diagnosis/progress/groupProgress.ts';
 
 /**

@@ -1,6 +1,7 @@
 /** Holds the connections to a cluster and a short-lived metadata cache, which all client calls share. */
-import { monotonicNow } from '../base/clock.ts';
-import { pollUntil, retry } from '../base/retry.ts';
+
+import { pollUntil, retry } from '../base/async/retry.ts';
+import { monotonicNow } from '../base/time/clock.ts';
 import { describeQuorumApi } from '../formats/protocol/messages/describeQuorum.ts';
 import { metadataApi } from '../formats/protocol/messages/metadata.ts';
 import { assessPermissions } from './assessLists.ts';

@@ -1,7 +1,7 @@
 /** Resolves cluster names to connections. It joins the editor's cluster, or starts one for this server. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { TaskQueue } from '../base/taskQueue.ts';
+import { TaskQueue } from '../base/async/taskQueue.ts';
 import { ClusterClient } from '../client/clusterClient.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import type { ClusterProfile, ClusterSecurity } from '../client/model.ts';

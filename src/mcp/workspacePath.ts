@@ -1,7 +1,7 @@
 /** Keeps the paths in tool arguments inside the workspace. */
 
 import { resolve } from 'node:path';
-import { containsPath } from '../base/containsPath.ts';
+import { containsPath } from '../base/files/containsPath.ts';
 import { isInsideRoot } from '../client/schemas/schemaFile.ts';
 
 /**

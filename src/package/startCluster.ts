@@ -2,7 +2,7 @@
  * The entry point of the npm package, which starts a Kafka cluster for tests. `index.d.cts` declares its API.
  */
 import { fileURLToPath } from 'node:url';
-import { checkNodeVersion } from '../base/checkNodeVersion.ts';
+import { checkNodeVersion } from '../base/process/checkNodeVersion.ts';
 import type { ServerOptions } from '../cluster/server/control.ts';
 import type { DeletionPolicy } from '../services/project/guardStoredCluster.ts';
 import { createClusterWorker } from '../services/threads/controlChannel.ts';

@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { TaskQueue } from '../../src/base/taskQueue.ts';
+import { TaskQueue } from '../../src/base/async/taskQueue.ts';
 import type { KafkaServer } from '../../src/cluster/server/server.ts';
 import { startCluster } from '../../src/cluster/server/startCluster.ts';
 import { maxAutoSaveMebibytes, maxAutoSaveReplicas } from '../../src/cluster/server/storage/autoSave.ts';

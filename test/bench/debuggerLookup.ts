@@ -9,7 +9,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { isOwnProcess } from '../../src/base/processState.ts';
+import { isOwnProcess } from '../../src/base/process/processState.ts';
 import { ProcessTracker } from '../../src/cluster/server/processes/processTracker.ts';
 import { procSource } from '../../src/cluster/server/processes/procSource.ts';
 import { printHeading, printRow } from './resultTable.ts';

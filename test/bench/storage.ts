@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { readFreeBytes } from '../../src/base/readFreeBytes.ts';
+import { readFreeBytes } from '../../src/base/storedData/readFreeBytes.ts';
 import { startApacheKafka } from '../interop/apacheKafka.ts';
 import { compactTopic } from './compactTopic.ts';
 import { LatencyGroup } from './latencyGroup.ts';

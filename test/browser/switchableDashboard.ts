@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import { Emitter } from '../../src/base/emitter.ts';
+import { Emitter } from '../../src/base/async/emitter.ts';
 import { loadAssets } from '../../src/cli/ui/assets.ts';
 import {
   type FolderCluster,

@@ -4,7 +4,7 @@ import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
-import { lockFileName, readLockHolder } from '../../src/base/lockHolder.ts';
+import { lockFileName, readLockHolder } from '../../src/base/storedData/lockHolder.ts';
 import { RawClient } from '../storedData/rawClient.ts';
 import {
   captureTestEnd,

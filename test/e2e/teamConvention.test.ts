@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { encodeText } from '../../src/base/decodeText.ts';
+import { encodeText } from '../../src/base/text/decodeText.ts';
 import { eventually } from '../conformance/support.ts';
 import { producerSource } from '../unit/analysis/workspace/testFolder.ts';
 import {

@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
-import { pollUntil } from '../../src/base/retry.ts';
+import { pollUntil } from '../../src/base/async/retry.ts';
 import type { startCluster as StartCluster } from '../../src/package/index.d.cts';
 
 const { startCluster }: { readonly startCluster: typeof StartCluster } = createRequire(import.meta.url)(

@@ -22,8 +22,8 @@ describe('selectTests', () => {
   });
 
   it("selects a source's own test and the code rules, but no test of another folder", () => {
-    const { tests } = selectTests(['src/base/shortenNames.ts'], related);
-    assert.ok(tests.includes('test/unit/base/shortenNames.test.ts'));
+    const { tests } = selectTests(['src/base/text/shortenNames.ts'], related);
+    assert.ok(tests.includes('test/unit/base/text/shortenNames.test.ts'));
     assert.ok(tests.includes('test/tidy.test.ts'));
     assert.ok(!tests.some((test) => test.startsWith('test/integration/')));
   });

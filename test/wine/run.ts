@@ -8,7 +8,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { shellCommand } from '../../scripts/shellCommand.ts';
-import { getUserCacheFolder } from '../../src/base/userCacheFolder.ts';
+import { getUserCacheFolder } from '../../src/base/files/userCacheFolder.ts';
 import { readReport } from '../runner/runJob.ts';
 import { summarize } from '../runner/summarize.ts';
 import { unpackOnce } from './unpackOnce.ts';

@@ -4,7 +4,7 @@
  * again.
  */
 import { signal } from '@preact/signals-core';
-import { parseMessage } from '../../src/base/socketJson.ts';
+import { parseMessage } from '../../src/base/json/socketJson.ts';
 
 /** `restored` means that the server is available again, and the page must start a new session. */
 export type SocketStatus = 'connecting' | 'connected' | 'lost' | 'rejected' | 'tooManyTabs' | 'restored';

@@ -2,7 +2,7 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { formatSize } from '../../src/base/formatSize.ts';
+import { formatSize } from '../../src/base/text/formatSize.ts';
 import type { ClientSummary } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { formatClock } from '../format/format.ts';
 import * as frame from '../state/state.ts';

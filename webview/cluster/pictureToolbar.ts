@@ -1,7 +1,7 @@
 /** Renders the pickers of the picture's topic, group and partitions. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { explainIncompleteList } from '../../src/base/completeness.ts';
+import { explainIncompleteList } from '../../src/base/kafka/completeness.ts';
 import type { ClusterView, TopicPicture } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { Combobox } from '../controls/combobox.ts';
 import { iconButton } from '../controls/controls.ts';

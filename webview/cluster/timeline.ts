@@ -1,7 +1,7 @@
 /** Renders the event timeline, newest cause first, and the table of client requests. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { isToolClientId } from '../../src/base/eddyIds.ts';
+import { isToolClientId } from '../../src/base/kafka/eddyIds.ts';
 import type { ClusterEvent, RequestTrace } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { icon } from '../controls/icons.ts';
 import { formatTimestamp } from '../format/format.ts';

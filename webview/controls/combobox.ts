@@ -6,8 +6,8 @@
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import { shortenNames } from '../../src/base/shortenNames.ts';
-import { isPattern } from '../../src/base/wildcard.ts';
+import { shortenNames } from '../../src/base/text/shortenNames.ts';
+import { isPattern } from '../../src/base/text/wildcard.ts';
 import { type FilteredOptions, filterListOptions, filterOptions, splitLastEntry } from './filterOptions.ts';
 import { type IconName, icon } from './icons.ts';
 import { selectField } from './selectField.ts';

@@ -1,6 +1,6 @@
 /** Filters the options of a combobox by the typed text. */
-import { splitTopicList } from '../../src/base/topicList.ts';
-import { isPattern, matchesPattern } from '../../src/base/wildcard.ts';
+import { splitTopicList } from '../../src/base/kafka/topicList.ts';
+import { isPattern, matchesPattern } from '../../src/base/text/wildcard.ts';
 
 /** If more options match, the user must type more text to narrow the list. */
 export const maxShownOptions = 100;

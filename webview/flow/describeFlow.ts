@@ -3,7 +3,7 @@
  * healthy: a service that does nothing causes no lag either.
  */
 import * as l10n from '@vscode/l10n';
-import { explainIncompleteList } from '../../src/base/completeness.ts';
+import { explainIncompleteList } from '../../src/base/kafka/completeness.ts';
 import type { ClusterSummary, FlowGraph, FlowReading } from '../../src/views/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format/format.ts';
 import { describeReading, isStopped } from './describeState.ts';

@@ -1,7 +1,7 @@
 /** The texts of the Topics table's cells for partitions, messages, size and retention. */
 
 import * as l10n from '@vscode/l10n';
-import { formatSize } from '../../src/base/formatSize.ts';
+import { formatSize } from '../../src/base/text/formatSize.ts';
 import type { TopicFacts, TopicNode } from '../../src/views/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format/format.ts';
 

@@ -1,6 +1,6 @@
 /** Gives the stopped groups of a topic one shared box, if no code names them. */
 import * as l10n from '@vscode/l10n';
-import { addTo } from '../../src/base/multimap.ts';
+import { addTo } from '../../src/base/collections/multimap.ts';
 import type { FlowEdge, FlowGraph, ServiceNode } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { isStopped } from './describeState.ts';
 import { matchesAny } from './flowFilter.ts';

@@ -1,6 +1,6 @@
 /** Formats numbers, sizes and times for display. */
 import * as l10n from '@vscode/l10n';
-import { toClockText, toDateTimeText, toPreciseText } from '../../src/base/timeText.ts';
+import { toClockText, toDateTimeText, toPreciseText } from '../../src/base/time/timeText.ts';
 import type { LagFields } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { isToday, isUtc } from './timeZone.ts';
 

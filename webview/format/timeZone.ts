@@ -1,7 +1,7 @@
 /** The time zone of the dashboard: local time or UTC. One setting selects it for all views. */
 
-import { splitTime, type TimeParts } from '../../src/base/timeParts.ts';
-import { toDateText } from '../../src/base/timeText.ts';
+import { splitTime, type TimeParts } from '../../src/base/time/timeParts.ts';
+import { toDateText } from '../../src/base/time/timeText.ts';
 import { pageLifetime } from '../page/lifetime.ts';
 
 export const isUtc = pageLifetime.signal(false);

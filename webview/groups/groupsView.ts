@@ -1,7 +1,7 @@
 /** Lays out the Groups view, which shows partition assignments, lag, and its trend. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
-import { explainIncompleteList } from '../../src/base/completeness.ts';
+import { explainIncompleteList } from '../../src/base/kafka/completeness.ts';
 import type {
   ClusterSummary,
   FindingRow,

@@ -5,7 +5,7 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { addTo } from '../../src/base/multimap.ts';
+import { addTo } from '../../src/base/collections/multimap.ts';
 import type {
   GroupTopicSnapshot,
   LagFields,

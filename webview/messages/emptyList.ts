@@ -5,7 +5,7 @@
 
 import * as l10n from '@vscode/l10n';
 import type { TemplateResult } from 'lit-html';
-import { explainIncompleteList } from '../../src/base/completeness.ts';
+import { explainIncompleteList } from '../../src/base/kafka/completeness.ts';
 import { describeRemoval } from '../../src/cluster/diagnosis/describeRemoval.ts';
 import type { MessagesState } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { type EmptyStateOptions, renderEmptyState } from '../controls/emptyState.ts';

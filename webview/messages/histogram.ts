@@ -6,7 +6,7 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
-import { sum } from '../../src/base/sum.ts';
+import { sum } from '../../src/base/collections/sum.ts';
 import type {
   Histogram,
   MessagesQuery,

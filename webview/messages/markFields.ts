@@ -1,5 +1,5 @@
 /** Marks the fields that have buttons. It runs before wrapping, which can separate a value from its key. */
-import { unescapePrintable } from '../../src/base/printableEscapes.ts';
+import { unescapePrintable } from '../../src/base/text/printableEscapes.ts';
 import type { Token } from './token.ts';
 import type { ValueLine } from './valueLines.ts';
 

@@ -2,7 +2,7 @@
 
 import { computed, effect } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
-import { parseOffset } from '../../src/base/parseOffset.ts';
+import { parseOffset } from '../../src/base/kafka/parseOffset.ts';
 import type {
   DashboardUpdate,
   MessageFilter,

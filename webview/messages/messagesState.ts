@@ -1,6 +1,6 @@
 /** The state of the Messages view, and the handler that updates it from the host's messages. */
 import { computed } from '@preact/signals-core';
-import { isTopicList } from '../../src/base/topicList.ts';
+import { isTopicList } from '../../src/base/kafka/topicList.ts';
 import type {
   DashboardUpdate,
   DeliveriesState,

@@ -1,8 +1,8 @@
 /** Lays out the Messages view: toolbar, histogram, table and details. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { type Completeness, explainIncompleteList } from '../../src/base/completeness.ts';
-import { isTopicList } from '../../src/base/topicList.ts';
+import { type Completeness, explainIncompleteList } from '../../src/base/kafka/completeness.ts';
+import { isTopicList } from '../../src/base/kafka/topicList.ts';
 import type {
   ClusterSummary,
   Histogram,

@@ -2,8 +2,8 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { formatSize } from '../../src/base/formatSize.ts';
-import { unescapePrintable } from '../../src/base/printableEscapes.ts';
+import { formatSize } from '../../src/base/text/formatSize.ts';
+import { unescapePrintable } from '../../src/base/text/printableEscapes.ts';
 import type { RecordDetail, SelectedRecord } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button, iconButton, radioGroup } from '../controls/controls.ts';
 import { type MenuItemOptions, menuItem, moreMenu } from '../controls/moreMenu.ts';

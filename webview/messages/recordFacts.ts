@@ -2,7 +2,7 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { formatSize } from '../../src/base/formatSize.ts';
+import { formatSize } from '../../src/base/text/formatSize.ts';
 import type { HeaderDetail, RecordBytes, RecordDetail } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { iconButton } from '../controls/controls.ts';
 import { formatTimestamp, type NumberFormatter } from '../format/format.ts';

@@ -7,7 +7,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { createRef, ref } from 'lit-html/directives/ref.js';
-import { formatSize } from '../../src/base/formatSize.ts';
+import { formatSize } from '../../src/base/text/formatSize.ts';
 import type {
   ChangeOperation,
   MessagesState,

@@ -5,9 +5,9 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { explainIncompleteList } from '../../src/base/completeness.ts';
-import { formatSize } from '../../src/base/formatSize.ts';
-import { isTopicList } from '../../src/base/topicList.ts';
+import { explainIncompleteList } from '../../src/base/kafka/completeness.ts';
+import { isTopicList } from '../../src/base/kafka/topicList.ts';
+import { formatSize } from '../../src/base/text/formatSize.ts';
 import { appendCorrection } from '../../src/formats/messages/filter/describeFilterWarning.ts';
 import type { MessagesActionResult, MessagesState } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { linkButton } from '../controls/controls.ts';

@@ -1,8 +1,8 @@
 /** Parses and formats times for the Messages view. */
 
 import * as l10n from '@vscode/l10n';
-import { parseTimeField } from '../../src/base/parseTime.ts';
-import { findTimeProblem } from '../../src/base/pastedTime.ts';
+import { parseTimeField } from '../../src/base/time/parseTime.ts';
+import { findTimeProblem } from '../../src/base/time/pastedTime.ts';
 import { formatWithoutDate, type NumberFormatter } from '../format/format.ts';
 import { isUtc, toTimeParts } from '../format/timeZone.ts';
 

@@ -1,5 +1,5 @@
 /** A piece of a message value with one syntax colour. */
-import { escapeLength } from '../../src/base/printableEscapes.ts';
+import { escapeLength } from '../../src/base/text/printableEscapes.ts';
 
 export interface Token {
   readonly kind: 'key' | 'string' | 'number' | 'word' | 'plain';

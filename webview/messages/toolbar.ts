@@ -3,8 +3,8 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { live } from 'lit-html/directives/live.js';
-import { explainIncompleteList } from '../../src/base/completeness.ts';
-import { isTopicList, splitTopicList } from '../../src/base/topicList.ts';
+import { explainIncompleteList } from '../../src/base/kafka/completeness.ts';
+import { isTopicList, splitTopicList } from '../../src/base/kafka/topicList.ts';
 import type {
   ClusterSummary,
   MessageFilter,

@@ -3,7 +3,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
-import { formatSize } from '../../src/base/formatSize.ts';
+import { formatSize } from '../../src/base/text/formatSize.ts';
 import type { TraceState, TraceStepRow } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button, iconButton } from '../controls/controls.ts';
 import { renderEmptyState } from '../controls/emptyState.ts';

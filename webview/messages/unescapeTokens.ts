@@ -1,5 +1,5 @@
 /** Decodes the printable escapes in located tokens. Each run becomes a token with its original offset. */
-import { splitAtPrintableEscapes } from '../../src/base/printableEscapes.ts';
+import { splitAtPrintableEscapes } from '../../src/base/text/printableEscapes.ts';
 import type { Token } from './token.ts';
 import type { ValueLine } from './valueLines.ts';
 

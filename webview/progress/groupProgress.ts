@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
-import { describeNoReaders } from '../../src/base/completeness.ts';
+import { describeNoReaders } from '../../src/base/kafka/completeness.ts';
 import { describeInference } from '../../src/cluster/diagnosis/history/describeDelivery.ts';
 import { describeOutcome } from '../../src/cluster/diagnosis/history/describeOutcome.ts';
 import { getSeverity } from '../../src/cluster/diagnosis/history/judgeOutcome.ts';

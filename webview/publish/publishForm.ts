@@ -5,7 +5,7 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { explainIncompleteList } from '../../src/base/completeness.ts';
+import { explainIncompleteList } from '../../src/base/kafka/completeness.ts';
 import type {
   ClusterSummary,
   Draft,

@@ -5,7 +5,7 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { lineNumberAt } from '../../src/base/lineIndex.ts';
+import { lineNumberAt } from '../../src/base/text/lineIndex.ts';
 import type { SchemaStatus } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button, linkButton } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';

@@ -1,8 +1,8 @@
 /** Renders the form's Timestamp field, and the time that results from its text. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { parseAbsoluteTime } from '../../src/base/parseTime.ts';
-import { findTimeProblem } from '../../src/base/pastedTime.ts';
+import { parseAbsoluteTime } from '../../src/base/time/parseTime.ts';
+import { findTimeProblem } from '../../src/base/time/pastedTime.ts';
 import { textField } from '../controls/controls.ts';
 import { formatTimestamp } from '../format/format.ts';
 import { isUtc } from '../format/timeZone.ts';

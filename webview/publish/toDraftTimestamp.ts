@@ -1,6 +1,6 @@
 /** Converts the text of the Timestamp field to a value for `@timestamp`. */
-import { parseAbsoluteTime, parseTimeField } from '../../src/base/parseTime.ts';
-import { expandCompactTime } from '../../src/base/pastedTime.ts';
+import { parseAbsoluteTime, parseTimeField } from '../../src/base/time/parseTime.ts';
+import { expandCompactTime } from '../../src/base/time/pastedTime.ts';
 import { isUtc } from '../format/timeZone.ts';
 
 /** Returns the text itself if it is invalid, or if it has the same meaning in a `.kafka` file. */

@@ -1,6 +1,6 @@
 /** The last input of the Timestamp field. The draft stores an absolute time, as a PRODUCER block does. */
 import * as l10n from '@vscode/l10n';
-import { findTimeProblem } from '../../src/base/pastedTime.ts';
+import { findTimeProblem } from '../../src/base/time/pastedTime.ts';
 import { pageLifetime } from '../page/lifetime.ts';
 import { toDraftTimestamp } from './toDraftTimestamp.ts';
 

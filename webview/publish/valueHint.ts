@@ -1,5 +1,5 @@
 /** Classifies the text in the value field. The result is only a hint, and any text can be sent. */
-import { LineIndex } from '../../src/base/lineIndex.ts';
+import { LineIndex } from '../../src/base/text/lineIndex.ts';
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { parseSchemaFormat } from './formats.ts';
 import { isLarge } from './largeValue.ts';

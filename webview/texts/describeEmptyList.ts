@@ -1,6 +1,10 @@
 /** Describes a cluster that lists no topics or no groups. */
 import * as l10n from '@vscode/l10n';
-import { explainIncompleteList, type ListCompleteness, type ListKind } from '../../src/base/completeness.ts';
+import {
+  explainIncompleteList,
+  type ListCompleteness,
+  type ListKind,
+} from '../../src/base/kafka/completeness.ts';
 
 /** @param whenComplete the text for a cluster that is known to have none */
 export function describeEmptyList(

@@ -1,6 +1,6 @@
 /** Describes the reason for a rebalance, for the cluster timeline and the Groups view. */
 import * as l10n from '@vscode/l10n';
-import { toClientId } from '../../src/base/toClientId.ts';
+import { toClientId } from '../../src/base/kafka/toClientId.ts';
 import type { ClusterEvent } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { joinMemberNames } from './joinMemberNames.ts';
 

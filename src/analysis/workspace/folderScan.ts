@@ -4,8 +4,8 @@
  */
 
 import { setImmediate } from 'node:timers/promises';
-import { keptMessagesPath } from '../../base/projectPaths.ts';
-import { TaskQueue } from '../../base/taskQueue.ts';
+import { TaskQueue } from '../../base/async/taskQueue.ts';
+import { keptMessagesPath } from '../../base/files/projectPaths.ts';
 import type {
   CodeLocation,
   DeclaredPayload,

@@ -1,8 +1,8 @@
 /** Lists and opens the files of a scan. */
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { getFallbackEncoding } from '../../base/decodeText.ts';
-import { readSmallFileSync } from '../../base/readSmallFile.ts';
+import { readSmallFileSync } from '../../base/files/readSmallFile.ts';
+import { getFallbackEncoding } from '../../base/text/decodeText.ts';
 import type { LanguageFamily } from '../scan/code/resolve/outline.ts';
 import { findRecogniser } from '../scan/recognisers.ts';
 import type { TextFile } from './analysis/payloadWorkspace.ts';

@@ -2,7 +2,7 @@
  * The entry of `dist/settings.cjs`, which reads settings outside the scan's thread. Load it with `import()`.
  */
 import { join } from 'node:path';
-import { readSmallFileSync } from '../../base/readSmallFile.ts';
+import { readSmallFileSync } from '../../base/files/readSmallFile.ts';
 import { listPortFiles, maxPortFileBytes } from './files/listPortFiles.ts';
 import { listPorts } from './settings/listPorts.ts';
 import { readServiceSettings } from './settings/readServiceSettings.ts';

@@ -5,10 +5,10 @@
  */
 
 import { basename } from 'node:path';
-import { monotonicNow } from '../../base/clock.ts';
-import { Emitter } from '../../base/emitter.ts';
+import { Emitter } from '../../base/async/emitter.ts';
+import { retry } from '../../base/async/retry.ts';
 import { errorMessage } from '../../base/errors.ts';
-import { retry } from '../../base/retry.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import type {
   CodeLocation,
   FileNames,

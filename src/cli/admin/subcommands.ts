@@ -1,7 +1,7 @@
 /** Shared code of the commands that have subcommands: argument checks and output. */
 
 import { UsageError } from '../../base/errors.ts';
-import { findSimilarName } from '../../base/findSimilarName.ts';
+import { findSimilarName } from '../../base/text/findSimilarName.ts';
 import { escapeControls, writeStdout, writeStyled } from '../common/output.ts';
 
 export type OutputFormat = 'text' | 'json';

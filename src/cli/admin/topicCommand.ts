@@ -1,8 +1,8 @@
 /** The `topic` command: creates, describes, alters, purges or deletes one topic. */
 
 import { UsageError } from '../../base/errors.ts';
-import { findSimilarName } from '../../base/findSimilarName.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
+import { findSimilarName } from '../../base/text/findSimilarName.ts';
 import { requireDone } from '../../client/actionResult.ts';
 import type { ConfigEntry } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';

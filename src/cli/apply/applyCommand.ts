@@ -4,7 +4,7 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { escapeUnprintable } from '../../base/textWidth.ts';
+import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import { describeMetadataDelay } from '../../cluster/diagnosis/progress/addedPartitions.ts';
 import { SchemaError } from '../../formats/schema/schema.ts';
 import { applyPlan, planClusterFile, validatePlan } from '../../services/project/applyClusterFile.ts';

@@ -2,7 +2,7 @@
 
 import { createInterface } from 'node:readline';
 import { errorMessage, errorStack, UsageError } from '../../base/errors.ts';
-import { parseOptions } from '../../base/parseOptions.ts';
+import { parseOptions } from '../../base/process/parseOptions.ts';
 import type {
   AdditionalListener,
   FlushPolicy,

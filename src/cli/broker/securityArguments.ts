@@ -5,8 +5,8 @@
 
 import { readFileSync } from 'node:fs';
 import { createSecureContext } from 'node:tls';
-import { decodeText } from '../../base/decodeText.ts';
 import { errorMessage, UsageError } from '../../base/errors.ts';
+import { decodeText } from '../../base/text/decodeText.ts';
 import type { ListenerSecurity, SaslMechanismName } from '../../cluster/server/control.ts';
 import { type AuthorizerArguments, parseAuthorizer } from './authorizerArguments.ts';
 import { findTokenOption, parseTokens, type TokenArguments } from './tokenArguments.ts';

@@ -1,8 +1,8 @@
 /** Parses and validates the options that define which OAUTHBEARER tokens the cluster accepts. */
 
 import { readFileSync } from 'node:fs';
-import { decodeTextOrEmpty } from '../../base/decodeText.ts';
 import { errorMessage, UsageError } from '../../base/errors.ts';
+import { decodeTextOrEmpty } from '../../base/text/decodeText.ts';
 import { parseTokenKeys } from '../../client/auth/tokenKeys.ts';
 import type { TokenSettings } from '../../cluster/server/control.ts';
 

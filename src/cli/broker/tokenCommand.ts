@@ -2,9 +2,9 @@
 
 import { createPrivateKey, createSecretKey, type KeyObject } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { decodeTextOrEmpty } from '../../base/decodeText.ts';
 import { errorMessage, UsageError } from '../../base/errors.ts';
-import { parseOptions } from '../../base/parseOptions.ts';
+import { parseOptions } from '../../base/process/parseOptions.ts';
+import { decodeTextOrEmpty } from '../../base/text/decodeText.ts';
 import { signToken } from '../../client/auth/signToken.ts';
 import { writeStdout } from '../common/output.ts';
 

@@ -4,9 +4,9 @@
  */
 import { readFile, stat } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
-import { decodeText } from '../../base/decodeText.ts';
 import { errorMessage, UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
+import { decodeText } from '../../base/text/decodeText.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import {
   type ImportedCluster,

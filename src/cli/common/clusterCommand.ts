@@ -3,7 +3,7 @@
 import type { ParseArgsConfig } from 'node:util';
 import { errorMessage, UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { parseOptions } from '../../base/parseOptions.ts';
+import { parseOptions } from '../../base/process/parseOptions.ts';
 import { ClusterClient } from '../../client/clusterClient.ts';
 import type { ClusterService, ProduceOptions } from '../../client/clusterService.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';

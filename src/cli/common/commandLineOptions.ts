@@ -1,6 +1,6 @@
 /** The wording of remedies on the command line. */
 import { englishLocalizer } from '../../base/localizer.ts';
-import { quoteArgument } from '../../base/quoteArgument.ts';
+import { quoteArgument } from '../../base/process/quoteArgument.ts';
 import {
   appendRemedies,
   type OptionTable,

@@ -1,7 +1,7 @@
 /** Confirmation of a change, after the command has printed its preview. */
 import { createInterface } from 'node:readline';
 import { UsageError } from '../../base/errors.ts';
-import { escapeUnprintable } from '../../base/textWidth.ts';
+import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import { consoleInputHint, isEditorConsole } from './editorConsole.ts';
 
 export interface PromptStreams {

@@ -1,6 +1,7 @@
 /** Parses the options that limit how long a command observes a cluster. */
-import { parseDuration } from '../../base/duration.ts';
+
 import { UsageError } from '../../base/errors.ts';
+import { parseDuration } from '../../base/time/duration.ts';
 
 const maxDurationMs = 3_600_000;
 

@@ -2,7 +2,7 @@
 import { relative } from 'node:path';
 import { locateFinding } from '../../analysis/workspace/model/locateFinding.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { escapeUnprintable } from '../../base/textWidth.ts';
+import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import { type PlainFinding, toPlainFinding } from '../../cluster/diagnosis/plainFinding.ts';
 import type { Finding } from '../../cluster/diagnosis/rule.ts';
 import { getFolderIndex } from '../../services/lint/folderIndexes.ts';

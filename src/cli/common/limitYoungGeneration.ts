@@ -3,7 +3,7 @@
  * process cannot set a maximum size, but it can stop the growth.
  */
 import { getHeapSpaceStatistics } from 'node:v8';
-import { setV8Flags } from '../../base/setV8Flags.ts';
+import { setV8Flags } from '../../base/process/setV8Flags.ts';
 
 /** The size doubles, so it stays at 32 MB. A smaller one would promote the buffered messages. */
 const thresholdBytes = 24 * 1024 * 1024;

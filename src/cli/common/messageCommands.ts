@@ -1,5 +1,5 @@
 /** Suggests the commands that read or skip one message, on the cluster that the user has selected. */
-import { quoteArgument } from '../../base/quoteArgument.ts';
+import { quoteArgument } from '../../base/process/quoteArgument.ts';
 import type { PartitionOffset } from '../../client/model.ts';
 import type { Finding } from '../../cluster/diagnosis/rule.ts';
 import type { StuckEvidence } from '../../cluster/diagnosis/rules/stuckConsumer.ts';

@@ -1,5 +1,5 @@
 /** Output of the commands. Results go to standard output, and everything else goes to standard error. */
-import { escapeUnprintable } from '../../base/textWidth.ts';
+import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import { isEditorConsole } from './editorConsole.ts';
 import { clearProgress, hideProgressForOutput } from './terminalProgress.ts';
 

@@ -1,5 +1,5 @@
 /** Reports on standard error that a printed list may lack entries. */
-import { type Completeness, explainIncompleteList, type ListKind } from '../../base/completeness.ts';
+import { type Completeness, explainIncompleteList, type ListKind } from '../../base/kafka/completeness.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { assessLists } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';

@@ -6,8 +6,8 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { UsageError } from '../../base/errors.ts';
-import { isPortClosed } from '../../base/isPortClosed.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
+import { isPortClosed } from '../../base/process/isPortClosed.ts';
 import type { ClusterProfile, RegistryProfile } from '../../client/model.ts';
 import { type ClusterFile, clusterFilePath } from '../../services/project/clusterFile.ts';
 import {

@@ -1,5 +1,5 @@
 /** Suggests an existing consumer group for a name that does not exist. */
-import { findSimilarName } from '../../base/findSimilarName.ts';
+import { findSimilarName } from '../../base/text/findSimilarName.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 
 export async function describeMissingGroup(service: ClusterService, name: string): Promise<string> {

@@ -3,7 +3,7 @@
  * tabs and never truncated.
  */
 import { styleText } from 'node:util';
-import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../../base/textWidth.ts';
+import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../../base/text/textWidth.ts';
 import type { TerminalInfo } from './output.ts';
 
 const columnGap = 2;

@@ -1,8 +1,8 @@
 /** The progress line of a long command. It appears only if standard error is a terminal. */
 
 import { fstatSync } from 'node:fs';
-import { formatSize } from '../../base/formatSize.ts';
-import { ProgressLine } from '../../base/progressLine.ts';
+import { ProgressLine } from '../../base/process/progressLine.ts';
+import { formatSize } from '../../base/text/formatSize.ts';
 import type { ScanProgress } from '../../client/search/scanRequest.ts';
 
 let line: ProgressLine | undefined;

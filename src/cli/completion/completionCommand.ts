@@ -1,7 +1,7 @@
 /** The `completion` command: prints the completion script of a shell. */
 
 import { UsageError } from '../../base/errors.ts';
-import { parseOptions } from '../../base/parseOptions.ts';
+import { parseOptions } from '../../base/process/parseOptions.ts';
 import { printResult } from '../admin/subcommands.ts';
 import { parseFormat } from '../common/formats.ts';
 import { commandHelps } from '../help/help.ts';

@@ -4,7 +4,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import { isatty } from 'node:tty';
 import { errorCode, errorMessage, UsageError } from '../../base/errors.ts';
-import { parseOptions } from '../../base/parseOptions.ts';
+import { parseOptions } from '../../base/process/parseOptions.ts';
 import type { Finding } from '../../cluster/diagnosis/rule.ts';
 import type { FindingHistory } from '../../cluster/server/monitor/findingHistory.ts';
 import { getClusterVariables, registryVariable } from '../../services/project/clusterVariables.ts';

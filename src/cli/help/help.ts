@@ -1,6 +1,6 @@
 /** The text of `--help`: the list of commands, and the options and examples of each command. */
 
-import { findSimilarName } from '../../base/findSimilarName.ts';
+import { findSimilarName } from '../../base/text/findSimilarName.ts';
 import { controlCommandHelp } from '../../cluster/server/requests/controlCommands.ts';
 import { groupHelp, schemaHelp, topicHelp } from './adminHelp.ts';
 import { applyHelp } from './applyHelp.ts';

@@ -2,10 +2,10 @@
 import { join } from 'node:path';
 import { describeScanGap } from '../../analysis/workspace/model/scanGap.ts';
 import { longScanTimeoutMs, type WorkspaceIndex } from '../../analysis/workspace/workspaceIndex.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import { UsageError } from '../../base/errors.ts';
-import { addTo } from '../../base/multimap.ts';
-import { parseOptions } from '../../base/parseOptions.ts';
-import { quoteArgument } from '../../base/quoteArgument.ts';
+import { parseOptions } from '../../base/process/parseOptions.ts';
+import { quoteArgument } from '../../base/process/quoteArgument.ts';
 import { configRules } from '../../cluster/server/configRules.ts';
 import { validateTopicConfig } from '../../cluster/server/validateConfigs.ts';
 import { getFolderIndex } from '../../services/lint/folderIndexes.ts';

@@ -1,8 +1,8 @@
 /**
  * Records the timeline of the cluster of `broker --ui`, and lets the dashboard control it without a socket.
  */
-import type { Disposable } from '../../base/disposable.ts';
-import { Emitter } from '../../base/emitter.ts';
+import type { Disposable } from '../../base/async/disposable.ts';
+import { Emitter } from '../../base/async/emitter.ts';
 import { EventBatcher } from '../../cluster/server/events/eventBatcher.ts';
 import { handleClusterRequest } from '../../cluster/server/requests/clusterRequests.ts';
 import type { KafkaServer } from '../../cluster/server/server.ts';

@@ -1,7 +1,7 @@
 /** The `mcp` command: reads the options and the client configs, and runs the MCP server. */
 import { realpath, stat } from 'node:fs/promises';
 import { UsageError } from '../../base/errors.ts';
-import { parseOptions } from '../../base/parseOptions.ts';
+import { parseOptions } from '../../base/process/parseOptions.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import { readClientConfig } from '../common/clientConfig.ts';
 import { printError } from '../common/output.ts';

@@ -1,7 +1,8 @@
 /** The option `--wait` of `publish`: prints what became of the messages in each consumer group. */
-import { describeNoReaders } from '../../base/completeness.ts';
+
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
-import { escapeUnprintable } from '../../base/textWidth.ts';
+import { describeNoReaders } from '../../base/kafka/completeness.ts';
+import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { SentRecord } from '../../client/model.ts';
 import { SentOffsets } from '../../client/produce/send/sentOffsets.ts';

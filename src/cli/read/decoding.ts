@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { escapeUnprintable } from '../../base/textWidth.ts';
+import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import { createTopicDecoder, fullDetection } from '../../client/formats/createTopicDecoder.ts';
 import { decodeByTopic } from '../../client/formats/decodeByTopic.ts';
 import type { RecordDecoder } from '../../client/formats/recordDecoder.ts';

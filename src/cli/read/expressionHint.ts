@@ -1,5 +1,5 @@
 /** Suggests `--where` for a search text that looks like an expression, as Messages does. */
-import { escapeUnprintable } from '../../base/textWidth.ts';
+import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { isComparison, suggestExpression } from '../../views/dashboard/messages/fieldExpressions.ts';
 

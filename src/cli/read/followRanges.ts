@@ -5,8 +5,8 @@
 
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { partitionKey, type TopicPartition, toPartitionKey } from '../../base/topicPartition.ts';
-import { isPattern } from '../../base/wildcard.ts';
+import { partitionKey, type TopicPartition, toPartitionKey } from '../../base/kafka/topicPartition.ts';
+import { isPattern } from '../../base/text/wildcard.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
 import {
   maxMergedPartitions,

@@ -1,5 +1,5 @@
 /** Adds their histories to the messages of `--deliveries`, and reports once why something is unknown. */
-import { monotonicNow } from '../../base/clock.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import { listGapNotes, type RecordWithHistory } from '../../client/history/historyJson.ts';
 import { HistoryReader, type HistoryService } from '../../client/history/historyReader.ts';

@@ -2,7 +2,7 @@
 
 import { styleText } from 'node:util';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
-import { escapeUnprintable } from '../../base/textWidth.ts';
+import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import { type RecordWithHistory, toHistoryJson } from '../../client/history/historyJson.ts';
 import type { PartitionOffset } from '../../client/model.ts';
 import type { DeadLetterLink } from '../../cluster/diagnosis/history/deadLetterLinks.ts';

@@ -4,8 +4,8 @@
  */
 
 import { styleText } from 'node:util';
-import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../../base/textWidth.ts';
-import { toPreciseText, toTimeText } from '../../base/timeText.ts';
+import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../../base/text/textWidth.ts';
+import { toPreciseText, toTimeText } from '../../base/time/timeText.ts';
 import type { RecordWithHistory } from '../../client/history/historyJson.ts';
 import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../../formats/messages/bytes.ts';
 import { decodedText } from '../../formats/messages/decoded.ts';

@@ -2,7 +2,7 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { isPattern } from '../../base/wildcard.ts';
+import { isPattern } from '../../base/text/wildcard.ts';
 import type { ReadScope } from '../../client/consume/readPlan.ts';
 import { parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { SelectionQuery } from '../../client/search/messageSelection.ts';

@@ -1,5 +1,5 @@
 /** Finds the keys that occur in several partitions of a topic, for `read --latest-per-key`. */
-import { truncateToWidth } from '../../base/textWidth.ts';
+import { truncateToWidth } from '../../base/text/textWidth.ts';
 import { asBuffer } from '../../formats/messages/bytes.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { summarizeSide } from '../../formats/messages/summarizeSide.ts';

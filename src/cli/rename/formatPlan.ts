@@ -1,6 +1,7 @@
 /** The output of `eddy rename`. It never contains text of an ignored file. */
+
+import { addTo } from '../../base/collections/multimap.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { addTo } from '../../base/multimap.ts';
 import {
   describeEditGroup,
   describeOtherEnd,

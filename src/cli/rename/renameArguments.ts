@@ -1,7 +1,7 @@
 /** Reads the arguments of `eddy rename`. */
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { parseOptions } from '../../base/parseOptions.ts';
+import { parseOptions } from '../../base/process/parseOptions.ts';
 import { describeInvalidService } from '../../formats/naming/serviceNames.ts';
 import { validateTopicName } from '../../formats/naming/validity.ts';
 

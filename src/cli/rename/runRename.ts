@@ -3,7 +3,7 @@ import { describeSkippedCheckouts } from '../../analysis/workspace/files/describ
 import { findWorkTree } from '../../analysis/workspace/files/ignoreRules.ts';
 import { describeScanGap, listUnanalyzedPaths } from '../../analysis/workspace/model/scanGap.ts';
 import { UsageError } from '../../base/errors.ts';
-import { findSimilarName } from '../../base/findSimilarName.ts';
+import { findSimilarName } from '../../base/text/findSimilarName.ts';
 import { containsService } from '../../formats/naming/serviceNames.ts';
 import { findCollidingName, findPlaceholder } from '../../formats/naming/validity.ts';
 import type { CheckedFolder } from '../../services/lint/command.ts';

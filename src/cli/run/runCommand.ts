@@ -7,7 +7,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { errorMessage, UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { escapeUnprintable } from '../../base/textWidth.ts';
+import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import type { PartitionOffset } from '../../client/model.ts';
 import { createSendSettings, type SendChoices } from '../../client/produce/send/sendSettings.ts';
 import { maskSecrets } from '../../formats/kafkaFile/variables/scope.ts';

@@ -4,7 +4,7 @@
 import { stat } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
-import { listFiles } from '../../base/listFiles.ts';
+import { listFiles } from '../../base/files/listFiles.ts';
 import { isVariableName } from '../../formats/kafkaFile/variables/reference.ts';
 import { environmentsPath } from '../../services/run/environments.ts';
 import { type RunInput, readRunInput } from '../../services/run/readRunInput.ts';

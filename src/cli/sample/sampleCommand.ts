@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { quoteArgument } from '../../base/quoteArgument.ts';
+import { quoteArgument } from '../../base/process/quoteArgument.ts';
 import { createTopicDecoder } from '../../client/formats/createTopicDecoder.ts';
 import { loadTopicShape } from '../../client/formats/loadTopicShape.ts';
 import type { EncodedTopic } from '../../client/produce/encoding/topicEncoders.ts';

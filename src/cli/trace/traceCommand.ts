@@ -1,6 +1,6 @@
 /** The `trace` command: prints the messages that contain a value, in all topics, as a timeline. */
 import { englishLocalizer } from '../../base/localizer.ts';
-import { escapeUnprintable } from '../../base/textWidth.ts';
+import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { createTopicDecoder } from '../../client/formats/createTopicDecoder.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';

@@ -1,6 +1,6 @@
 /** Formats the timeline of a trace as text or as JSON lines. */
 
-import { escapeUnprintable } from '../../base/textWidth.ts';
+import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import { measureElapsedMs } from '../../client/trace/measureElapsedMs.ts';
 import type { TraceStep } from '../../client/trace/traceValue.ts';
 import { toJsonString } from '../../formats/messages/jsonLines/jsonLine.ts';

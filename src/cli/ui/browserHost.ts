@@ -1,7 +1,7 @@
 /** Implements `DashboardHost` for one browser tab. The other end is in `webview/browser/`. */
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import type { UntypedStorage } from '../../base/stateStorage.ts';
+import type { UntypedStorage } from '../../base/storedData/stateStorage.ts';
 import type { DashboardUpdate, Translations } from '../../views/dashboard/dashboardProtocol.ts';
 import {
   type BrowserUpdate,

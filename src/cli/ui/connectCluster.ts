@@ -4,8 +4,8 @@
  * replaced whenever its cluster stops, starts or turns out to be another one.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { Emitter } from '../../base/emitter.ts';
-import { Poller } from '../../base/poller.ts';
+import { Emitter } from '../../base/async/emitter.ts';
+import { Poller } from '../../base/async/poller.ts';
 import { isLoopbackHost } from '../../client/auth/tokenEndpoint.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import { AttachedControl } from '../../services/clusters/embedded/attachedControl.ts';

@@ -1,6 +1,7 @@
 /** Identifies the cluster behind an address. Another cluster can take over the address at any time. */
-import { monotonicNow } from '../../base/clock.ts';
-import { isPortClosed } from '../../base/isPortClosed.ts';
+
+import { isPortClosed } from '../../base/process/isPortClosed.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import { isLoopbackHost } from '../../client/auth/tokenEndpoint.ts';
 import { ClusterClient } from '../../client/clusterClient.ts';
 import type { BrokerAddress } from '../../client/connection/brokerConnection.ts';

@@ -3,9 +3,9 @@ import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { walkFiles } from '../../analysis/workspace/files/walk.ts';
-import type { Disposable } from '../../base/disposable.ts';
-import { Emitter } from '../../base/emitter.ts';
-import { Poller } from '../../base/poller.ts';
+import type { Disposable } from '../../base/async/disposable.ts';
+import { Emitter } from '../../base/async/emitter.ts';
+import { Poller } from '../../base/async/poller.ts';
 import { choicesPath } from '../../client/schemas/topicChoices.ts';
 
 const maxVisitedFiles = 50_000;

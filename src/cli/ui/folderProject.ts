@@ -10,9 +10,9 @@ import {
   WorkspaceIndex,
   waitForPayloads,
 } from '../../analysis/workspace/workspaceIndex.ts';
-import { containsPath } from '../../base/containsPath.ts';
+import { containsPath } from '../../base/files/containsPath.ts';
+import { readSmallFile } from '../../base/files/readSmallFile.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import { readSmallFile } from '../../base/readSmallFile.ts';
 import { findSavedMessages } from '../../formats/messages/shape/findSavedMessages.ts';
 import { getRulerSegments } from '../../formats/naming/check.ts';
 import {

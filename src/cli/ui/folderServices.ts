@@ -3,9 +3,9 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { FolderScanner } from '../../analysis/workspace/workspaceIndex.ts';
-import { every } from '../../base/every.ts';
+import { every } from '../../base/async/every.ts';
+import { getUserStateFolder } from '../../base/files/userStateFolder.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import { getUserStateFolder } from '../../base/userStateFolder.ts';
 import { Activities } from '../../services/clusters/live/activities.ts';
 import { openFindingSource } from '../../services/clusters/live/findingSource.ts';
 import { LiveCluster } from '../../services/clusters/live/liveCluster.ts';

@@ -3,8 +3,8 @@
  * stays in effect.
  */
 import { relative } from 'node:path';
+import { Poller } from '../../base/async/poller.ts';
 import { errorMessage } from '../../base/errors.ts';
-import { Poller } from '../../base/poller.ts';
 import { defaultConvention, type NamingConvention } from '../../formats/naming/convention.ts';
 import { conventionFor, type TeamConfig } from '../../formats/naming/teamConfig.ts';
 import { findNearestConfig } from '../../services/lint/namingConfig.ts';

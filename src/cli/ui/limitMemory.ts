@@ -1,5 +1,5 @@
 /** V8's defaults favour speed, but `eddy ui` is idle most of the time and can stay open all day. */
-import { setV8Flags } from '../../base/setV8Flags.ts';
+import { setV8Flags } from '../../base/process/setV8Flags.ts';
 
 const flags = [
   // The garbage of the polls would otherwise grow the young generation to its maximum.

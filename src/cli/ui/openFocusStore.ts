@@ -1,12 +1,12 @@
 /** Stores the focus of `eddy ui` in one file per cluster, so that parallel runs do not conflict. */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
+import { TaskQueue } from '../../base/async/taskQueue.ts';
 import { errorMessage } from '../../base/errors.ts';
-import { makeDirectory } from '../../base/makeDirectory.ts';
-import { readSmallFileSync } from '../../base/readSmallFile.ts';
-import { replaceFile } from '../../base/replaceFile.ts';
-import type { UntypedStorage } from '../../base/stateStorage.ts';
-import { TaskQueue } from '../../base/taskQueue.ts';
+import { makeDirectory } from '../../base/files/makeDirectory.ts';
+import { readSmallFileSync } from '../../base/files/readSmallFile.ts';
+import { replaceFile } from '../../base/files/replaceFile.ts';
+import type { UntypedStorage } from '../../base/storedData/stateStorage.ts';
 
 const maxFileBytes = 1_000_000;
 

@@ -1,6 +1,6 @@
 /** Runs the dashboard session of one browser tab, for as long as its WebSocket is open. */
 
-import { getPageTimeZone, setPageTimeZone } from '../../base/pageTimeZone.ts';
+import { getPageTimeZone, setPageTimeZone } from '../../base/time/pageTimeZone.ts';
 import { createDashboardSession } from '../../views/dashboard/createDashboardSession.ts';
 import { DashboardPoller } from '../../views/dashboard/dashboardPoller.ts';
 import { BrowserHost } from './browserHost.ts';

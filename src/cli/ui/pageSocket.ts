@@ -1,8 +1,8 @@
 /** The WebSocket of one authenticated tab. It transfers JSON, with a rate limit and back-pressure. */
 import type { WebSocket } from 'ws';
-import { isObject } from '../../base/isObject.ts';
-import { stringifyMessage } from '../../base/socketJson.ts';
-import { tryParseJson } from '../../base/tryParseJson.ts';
+import { isObject } from '../../base/json/isObject.ts';
+import { stringifyMessage } from '../../base/json/socketJson.ts';
+import { tryParseJson } from '../../base/json/tryParseJson.ts';
 import { RateLimiter } from './rateLimiter.ts';
 import type { UiLimits } from './uiLimits.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { errorMessage, errorStack } from '../../base/errors.ts';
-import { getUserStateFolder } from '../../base/userStateFolder.ts';
+import { getUserStateFolder } from '../../base/files/userStateFolder.ts';
 import { PortUnavailableError } from '../../cluster/server/network/portUnavailableError.ts';
 import { printError as log } from '../common/output.ts';
 import type { RunningUi, UiAddress } from '../launch/uiArguments.ts';

@@ -14,8 +14,8 @@ import {
 } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
-import { monotonicNow } from '../../base/clock.ts';
 import { errorMessage, errorStack } from '../../base/errors.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import { listenOnLoopback } from '../../cluster/server/network/loopback.ts';
 import { deriveToken, isSameToken } from './accessToken.ts';
 import type { Asset } from './assets.ts';

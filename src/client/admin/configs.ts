@@ -1,5 +1,5 @@
 /** Describes and alters the configs of topics, brokers and groups. */
-import { pollUntil } from '../../base/retry.ts';
+import { pollUntil } from '../../base/async/retry.ts';
 import { describeConfigsApi } from '../../formats/protocol/messages/describeConfigs.ts';
 import { incrementalAlterConfigsApi } from '../../formats/protocol/messages/incrementalAlterConfigs.ts';
 import type { Decoded, Encodable } from '../../formats/protocol/schema.ts';

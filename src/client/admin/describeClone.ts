@@ -1,7 +1,8 @@
 /** The texts for the plan and the result of cloning a topic. */
-import { formatLimitedList } from '../../base/formatLimitedList.ts';
-import { formatSize } from '../../base/formatSize.ts';
+
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { formatLimitedList } from '../../base/text/formatLimitedList.ts';
+import { formatSize } from '../../base/text/formatSize.ts';
 import type { SpaceShortage } from './cloneSpace.ts';
 import type { CloneResult } from './cloneTopic.ts';
 import type { ClonePlan } from './planClone.ts';

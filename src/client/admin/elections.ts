@@ -1,6 +1,6 @@
 /** Triggers a preferred leader election, which moves leadership back to the first replica (KIP-460). */
 
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { errorCodes } from '../../formats/protocol/errors.ts';
 import { electLeadersApi } from '../../formats/protocol/messages/electLeaders.ts';
 import type { PartitionResults } from '../adminService.ts';

@@ -1,6 +1,6 @@
 /** Read-only admin calls for the metadata quorum, log directories, producers and offsets by timestamp. */
 
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { describeLogDirsApi } from '../../formats/protocol/messages/describeLogDirs.ts';
 import { describeProducersApi } from '../../formats/protocol/messages/describeProducers.ts';
 import { describeQuorumApi } from '../../formats/protocol/messages/describeQuorum.ts';

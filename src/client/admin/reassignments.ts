@@ -1,6 +1,6 @@
 /** Lists and cancels partition reassignments (KIP-455). */
 
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { errorCodes } from '../../formats/protocol/errors.ts';
 import { alterPartitionReassignmentsApi } from '../../formats/protocol/messages/alterPartitionReassignments.ts';
 import { listPartitionReassignmentsApi } from '../../formats/protocol/messages/listPartitionReassignments.ts';

@@ -1,5 +1,5 @@
 /** Admin calls that create and delete topics, add partitions and delete records. */
-import { retry } from '../../base/retry.ts';
+import { retry } from '../../base/async/retry.ts';
 import { errorCodes } from '../../formats/protocol/errors.ts';
 import { createPartitionsApi } from '../../formats/protocol/messages/createPartitions.ts';
 import { createTopicsApi } from '../../formats/protocol/messages/createTopics.ts';

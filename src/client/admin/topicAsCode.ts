@@ -2,7 +2,7 @@
  * Generates code that creates a topic: a `kafka-topics.sh` command, a Strimzi resource or a Terraform
  * resource. Only config overrides are included.
  */
-import { toKubernetesName } from '../../base/toKubernetesName.ts';
+import { toKubernetesName } from '../../base/text/toKubernetesName.ts';
 import type { ClusterProfile, ClusterSecurity } from '../model.ts';
 
 export interface TopicDefinition {

@@ -1,5 +1,5 @@
 /** Lists open transactions from their coordinators, and aborts a transaction on behalf of its producer. */
-import { retry } from '../../base/retry.ts';
+import { retry } from '../../base/async/retry.ts';
 import { errorCodes } from '../../formats/protocol/errors.ts';
 import { describeTransactionsApi } from '../../formats/protocol/messages/describeTransactions.ts';
 import { findCoordinatorApi } from '../../formats/protocol/messages/findCoordinator.ts';

@@ -4,7 +4,7 @@
  * example for SSO, it must use `credential_process`.
  */
 
-import { quoteArgument } from '../../base/quoteArgument.ts';
+import { quoteArgument } from '../../base/process/quoteArgument.ts';
 import { localError } from '../errors.ts';
 import type { AwsKeys, IamOptions } from '../model.ts';
 import { type AwsProfile, readAwsProfiles } from './awsProfiles.ts';

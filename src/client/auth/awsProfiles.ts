@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
-import { decodeTextOrEmpty } from '../../base/decodeText.ts';
+import { decodeTextOrEmpty } from '../../base/text/decodeText.ts';
 import { localError } from '../errors.ts';
 
 /** The settings of a profile by name, such as `aws_access_key_id`. */

@@ -4,7 +4,7 @@
  */
 import { exec } from 'node:child_process';
 import { promisify } from 'node:util';
-import { tryParseJson } from '../../base/tryParseJson.ts';
+import { tryParseJson } from '../../base/json/tryParseJson.ts';
 import { localError } from '../errors.ts';
 import type { AwsKeys } from '../model.ts';
 import { ExpiringCache } from './expiringCache.ts';

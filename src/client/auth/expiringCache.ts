@@ -2,7 +2,7 @@
  * Caches a value that expires, such as a token. All callers share the value, and it is reloaded shortly
  * before it expires.
  */
-import { monotonicNow } from '../../base/clock.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 
 interface ExpiringValue<Value> {
   readonly value: Value;

@@ -3,7 +3,7 @@
  * verifies the signature with IAM. The payload is the same as in Amazon's Java login module.
  */
 
-import { userAgent } from '../../base/userAgent.ts';
+import { userAgent } from '../../base/kafka/userAgent.ts';
 import { localError } from '../errors.ts';
 import type { AwsKeys, IamOptions } from '../model.ts';
 import { resolveAwsKeys } from './awsKeys.ts';

@@ -2,8 +2,8 @@
 import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import { errorMessage } from '../../base/errors.ts';
-import { tryParseJson } from '../../base/tryParseJson.ts';
-import { userAgent } from '../../base/userAgent.ts';
+import { tryParseJson } from '../../base/json/tryParseJson.ts';
+import { userAgent } from '../../base/kafka/userAgent.ts';
 import { KafkaError, localError, RejectedClientError } from '../errors.ts';
 import type { SaslOptions } from '../model.ts';
 import { maskCredentials, omitUrlCredentials } from './maskCredentials.ts';

@@ -6,7 +6,7 @@
 import { connect as connectPlain, type OnReadOpts, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
-import { monotonicNow } from '../../base/clock.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import { backgroundCorrelationBase } from '../../formats/faults/backgroundRequest.ts';
 import { Reader } from '../../formats/protocol/bytes.ts';
 import { errorCodes } from '../../formats/protocol/errors.ts';

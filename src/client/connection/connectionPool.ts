@@ -3,7 +3,7 @@
  * support. A response with error codes is returned for the caller to check. Requests are not retried.
  */
 import { setMaxListeners } from 'node:events';
-import { retry } from '../../base/retry.ts';
+import { retry } from '../../base/async/retry.ts';
 import type { Api, Decoded, Encodable } from '../../formats/protocol/schema.ts';
 import { withSystemAuthorities } from '../auth/systemAuthorities.ts';
 import { brokerError, type KafkaError, localError, type Permission, toKafkaError } from '../errors.ts';

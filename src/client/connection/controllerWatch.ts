@@ -5,7 +5,7 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { monotonicNow } from '../../base/clock.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import { describeQuorumApi } from '../../formats/protocol/messages/describeQuorum.ts';
 import { toKafkaError } from '../errors.ts';
 import type { BrokerAddress } from './brokerConnection.ts';

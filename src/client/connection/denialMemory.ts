@@ -2,8 +2,8 @@
  * Stores the permissions and logins that a cluster or its schema registry has denied. All connections of a
  * profile share them.
  */
-import { BoundedMap } from '../../base/boundedMap.ts';
-import { monotonicNow } from '../../base/clock.ts';
+import { BoundedMap } from '../../base/collections/boundedMap.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import { errorByCode, errorCodes } from '../../formats/protocol/errors.ts';
 import { isLoginFailure, type KafkaError, RejectedClientError } from '../errors.ts';
 import type { ClusterProfile, RegistryProfile, RegistryResponse, SaslOptions } from '../model.ts';

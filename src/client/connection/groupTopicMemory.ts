@@ -2,8 +2,8 @@
  * Stores the topics of each group, so that a poll can name their partitions. If a request selects all
  * offsets of a group, Kafka logs a denial for each hidden topic, and omits the topic without an error.
  */
-import { BoundedMap } from '../../base/boundedMap.ts';
-import { monotonicNow } from '../../base/clock.ts';
+import { BoundedMap } from '../../base/collections/boundedMap.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import { errorCodes } from '../../formats/protocol/errors.ts';
 import type { offsetFetchApi } from '../../formats/protocol/messages/offsetFetch.ts';
 import { type Decoded, zeroUuid } from '../../formats/protocol/schema.ts';

@@ -3,8 +3,8 @@
  * moves, the query for that partition is retried. A permanent failure of one partition does not affect the
  * others.
  */
-import { pollUntil } from '../../base/retry.ts';
-import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
+import { pollUntil } from '../../base/async/retry.ts';
+import { partitionKey, type TopicPartition } from '../../base/kafka/topicPartition.ts';
 import type { PartitionFailure, PartitionResults } from '../adminService.ts';
 import { type Operation, toKafkaError } from '../errors.ts';
 import type { BrokerInfo } from '../model.ts';

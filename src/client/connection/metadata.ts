@@ -3,7 +3,7 @@
  * per-topic error and does not fail the call.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { retry } from '../../base/retry.ts';
+import { retry } from '../../base/async/retry.ts';
 import { zeroUuid } from '../../formats/protocol/bytes.ts';
 import { metadataApi } from '../../formats/protocol/messages/metadata.ts';
 import type { Encodable } from '../../formats/protocol/schema.ts';

@@ -1,6 +1,6 @@
 /** Sends the Fetch requests of a reader to one broker. At most one is in flight. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { partitionKey } from '../../base/topicPartition.ts';
+import { partitionKey } from '../../base/kafka/topicPartition.ts';
 import { zeroUuid } from '../../formats/protocol/bytes.ts';
 import { fetchApi } from '../../formats/protocol/messages/fetch.ts';
 import type { Decoded } from '../../formats/protocol/schema.ts';

@@ -4,8 +4,8 @@
  */
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { monotonicNow } from '../../base/clock.ts';
-import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
+import { partitionKey, type TopicPartition } from '../../base/kafka/topicPartition.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import { errorCodes } from '../../formats/protocol/errors.ts';
 import type { ReadHandlers, ReadOptions, ReadRange } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';

@@ -1,6 +1,7 @@
 /** Distinguishes partitions whose messages were all removed from those that have never had any. */
+
+import { toPartitionKey } from '../../base/kafka/topicPartition.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { toPartitionKey } from '../../base/topicPartition.ts';
 import type { PartitionMessageCount } from '../../cluster/diagnosis/clusterState.ts';
 import { describeRemoval, type Removal } from '../../cluster/diagnosis/describeRemoval.ts';
 import type { ClusterService } from '../clusterService.ts';

@@ -3,7 +3,7 @@
  * commits. An offset is committed only after its record was processed.
  */
 
-import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
+import { partitionKey, type TopicPartition } from '../../base/kafka/topicPartition.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { IsolationOption } from '../adminService.ts';
 import type { ConsumeFrom } from '../clusterService.ts';

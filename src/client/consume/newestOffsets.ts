@@ -3,7 +3,7 @@
  * compaction and transactions do not matter.
  */
 
-import { partitionKey } from '../../base/topicPartition.ts';
+import { partitionKey } from '../../base/kafka/topicPartition.ts';
 import { byAge } from '../../formats/messages/recordList.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { PartitionOffsets } from '../model.ts';

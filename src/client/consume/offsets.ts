@@ -3,7 +3,7 @@
  * missing or does not respond. The next poll will include it.
  */
 
-import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
+import { partitionKey, type TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { listOffsetsApi } from '../../formats/protocol/messages/listOffsets.ts';
 import type { Isolation } from '../adminService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';

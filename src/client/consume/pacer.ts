@@ -2,7 +2,7 @@
  * A rate limiter whose rate can change at any time, even while callers are waiting. The clock is injected, so
  * tests do not have to wait.
  */
-import { monotonicNow } from '../../base/clock.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 
 export interface PacerClock {
   now(): number;

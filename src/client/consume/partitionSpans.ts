@@ -1,5 +1,5 @@
 /** Converts between the client's ranges and the offset spans of each partition. */
-import { type TopicPartition, toPartitionKey } from '../../base/topicPartition.ts';
+import { type TopicPartition, toPartitionKey } from '../../base/kafka/topicPartition.ts';
 import type { OffsetSpan, PartitionSpans } from '../../cluster/diagnosis/history/messageHistory.ts';
 import type { BoundedRange } from './readRanges.ts';
 

@@ -3,8 +3,8 @@
  * lets users watch lag, rebalances and idle members without writing an application.
  */
 
-import { Emitter, type Event } from '../../base/emitter.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import { Emitter, type Event } from '../../base/async/emitter.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { groupByTopic } from '../connection/metadata.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type { GroupProtocol } from '../groups/membership.ts';

@@ -1,10 +1,10 @@
 /** Determines the partitions and offset ranges to read. */
 
-import type { Completeness } from '../../base/completeness.ts';
 import { UsageError } from '../../base/errors.ts';
+import type { Completeness } from '../../base/kafka/completeness.ts';
+import { type TopicPartition, toPartitionKey } from '../../base/kafka/topicPartition.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { type TopicPartition, toPartitionKey } from '../../base/topicPartition.ts';
-import { isPattern } from '../../base/wildcard.ts';
+import { isPattern } from '../../base/text/wildcard.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { describeOffsetBeyondEnd, describeTimeBeyondEnd, findSpelledDate } from '../describeBeyondEnd.ts';
 import { explainDeniedPatterns, explainDeniedTopics } from '../explainDeniedTopics.ts';

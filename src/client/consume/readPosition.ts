@@ -4,8 +4,8 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { parseTime } from '../../base/parseTime.ts';
-import { findTimeProblem } from '../../base/pastedTime.ts';
+import { parseTime } from '../../base/time/parseTime.ts';
+import { findTimeProblem } from '../../base/time/pastedTime.ts';
 
 export type ReadPosition =
   | { readonly kind: 'earliest' | 'latest' }

@@ -1,6 +1,6 @@
 /** Reads partition ranges to their ends. Retriable errors are tolerated for a limited time. */
 
-import { monotonicNow } from '../../base/clock.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { ClusterService, ReadHandlers } from '../clusterService.ts';
 import type { KafkaError } from '../errors.ts';

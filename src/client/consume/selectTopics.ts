@@ -1,7 +1,7 @@
 /** Resolves topic names and `*` patterns to the topics of a cluster. */
 
-import type { Completeness } from '../../base/completeness.ts';
-import { isPattern, matchesPattern } from '../../base/wildcard.ts';
+import type { Completeness } from '../../base/kafka/completeness.ts';
+import { isPattern, matchesPattern } from '../../base/text/wildcard.ts';
 import type { ClusterInfo, TopicInfo } from '../model.ts';
 
 interface TopicSelection {

@@ -1,6 +1,6 @@
 /** The error for a batch that could not be decoded. Reading continues after the batch. */
 import { errorMessage } from '../../base/errors.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 
 export class SkippedBatchError extends Error {
   readonly location: TopicPartition;

@@ -3,8 +3,8 @@
  * have been read. It joins no group and commits no offsets.
  */
 
-import { TaskQueue } from '../../base/taskQueue.ts';
-import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
+import { TaskQueue } from '../../base/async/taskQueue.ts';
+import { partitionKey, type TopicPartition } from '../../base/kafka/topicPartition.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';

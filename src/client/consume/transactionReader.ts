@@ -1,6 +1,6 @@
 /** Determines whether a batch belongs to an aborted or open transaction. */
 
-import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
+import { partitionKey, type TopicPartition } from '../../base/kafka/topicPartition.ts';
 import type { Transaction } from '../../formats/messages/message.ts';
 import { readEndTransactionMarker } from '../../formats/protocol/controlRecords.ts';
 import {

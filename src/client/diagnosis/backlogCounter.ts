@@ -2,8 +2,8 @@
  * Counts the messages of another Kafka, whose offsets also include transaction markers, aborted messages and
  * compacted messages. It reads the start of each backlog, and counts the offsets that it has not read.
  */
-import { BoundedMap } from '../../base/boundedMap.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import { BoundedMap } from '../../base/collections/boundedMap.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import {
   formatPartition,
   type MessageCount,

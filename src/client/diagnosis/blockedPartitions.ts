@@ -2,8 +2,8 @@
  * The partitions whose last stable offset is known to be below their end. Polls request only high watermarks,
  * so all other partitions count as stable.
  */
-import { BoundedMap } from '../../base/boundedMap.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import { BoundedMap } from '../../base/collections/boundedMap.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { formatPartition, type PartitionRange } from '../../cluster/diagnosis/clusterState.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { PartitionOffsets } from '../model.ts';

@@ -1,6 +1,6 @@
 /** Describes the problems that a diagnosis cannot find, for the `doctor` command and the MCP server. */
 
-import { crashAdvice } from '../../base/crashAdvice.ts';
+import { crashAdvice } from '../../base/kafka/crashAdvice.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { describeConnectGap } from './connect/connectGap.ts';
 import type { FindingsReport } from './findingsReader.ts';

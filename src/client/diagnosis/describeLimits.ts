@@ -1,6 +1,7 @@
 /** Reports the topics that an Eddy cluster has trimmed, its slowed or rejected writes, and low disk space. */
-import { formatSize } from '../../base/formatSize.ts';
+
 import { englishLocalizer } from '../../base/localizer.ts';
+import { formatSize } from '../../base/text/formatSize.ts';
 import { describeLosses, listLimitLines } from '../../cluster/diagnosis/describeLimitStatus.ts';
 import type { MemoryStatus } from '../../cluster/server/control.ts';
 import type { ClusterService } from '../clusterService.ts';

@@ -3,8 +3,8 @@
  * runs the rules that need only offsets, groups, transactions and messages.
  */
 
-import { hasElapsed } from '../../base/clock.ts';
-import type { ListCompleteness } from '../../base/completeness.ts';
+import type { ListCompleteness } from '../../base/kafka/completeness.ts';
+import { hasElapsed } from '../../base/time/clock.ts';
 import { Diagnoser } from '../../cluster/diagnosis/diagnoser.ts';
 import type { GroupProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
 import type { DiagnosisReport } from '../../cluster/diagnosis/report.ts';

@@ -1,7 +1,7 @@
 /** Waits until a consumer group of any cluster has its partitions, or has caught up. */
 
+import { pollUntil } from '../../base/async/retry.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
-import { pollUntil } from '../../base/retry.ts';
 import { checkAssignment, checkCaughtUp } from '../../cluster/diagnosis/progress/findObstacle.ts';
 import type { GroupCondition } from '../../cluster/server/control.ts';
 import type { ClusterService } from '../clusterService.ts';

@@ -4,9 +4,9 @@
  * messages.
  */
 
-import { BoundedMap } from '../../base/boundedMap.ts';
-import { TaskQueue } from '../../base/taskQueue.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import { TaskQueue } from '../../base/async/taskQueue.ts';
+import { BoundedMap } from '../../base/collections/boundedMap.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import {
   formatPartition,
   type GroupState,

@@ -1,6 +1,6 @@
 /** Loads the state that diagnosis rules read, with Kafka's own requests. */
 
-import type { ListCompleteness } from '../../base/completeness.ts';
+import type { ListCompleteness } from '../../base/kafka/completeness.ts';
 import { getClientFamily } from '../../cluster/diagnosis/clientFamily.ts';
 import {
   type ClusterState,

@@ -2,7 +2,7 @@
  * Provides messages of a remote cluster to the diagnosis rules, which read synchronously. A rule's first call
  * only records its request. The requests are then fetched together, and the rules run again.
  */
-import { BoundedMap } from '../../base/boundedMap.ts';
+import { BoundedMap } from '../../base/collections/boundedMap.ts';
 import {
   type ClusterState,
   formatPartition,

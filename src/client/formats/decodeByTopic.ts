@@ -1,5 +1,5 @@
 /** Decodes a batch that has the records of several topics. */
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 
 type Records = readonly StoredRecord[];

@@ -1,5 +1,5 @@
 /** Decodes the headers of one topic with their chosen, well-known or detected formats. */
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { DecodedHeaders } from '../../formats/messages/decoded.ts';
 import { isPlainFormat } from '../../formats/messages/formats/decodeToJson.ts';
 import { listFittingFormats, toPayloadTraits } from '../../formats/messages/formats/detection.ts';

@@ -1,6 +1,7 @@
 /** Waits until a group has no members, because Kafka rejects most changes to a group before that. */
-import { rejoinTimeoutMs } from '../../base/closureIndex.ts';
-import { pollUntil } from '../../base/retry.ts';
+
+import { pollUntil } from '../../base/async/retry.ts';
+import { rejoinTimeoutMs } from '../../base/kafka/closureIndex.ts';
 import type { StoppedMembers } from '../../cluster/diagnosis/connections/judgeConsumer.ts';
 import type { AdminService } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';

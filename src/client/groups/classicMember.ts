@@ -2,8 +2,9 @@
  * A member of a classic group, which uses JoinGroup, SyncGroup and Heartbeat. The group leader assigns the
  * partitions, and all members stop during a rebalance.
  */
-import { monotonicNow } from '../../base/clock.ts';
-import { pause } from '../../base/retry.ts';
+
+import { pause } from '../../base/async/retry.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import { errorCodes } from '../../formats/protocol/errors.ts';
 import { heartbeatApi } from '../../formats/protocol/messages/heartbeat.ts';
 import { joinGroupApi } from '../../formats/protocol/messages/joinGroup.ts';

@@ -5,8 +5,8 @@
  */
 
 import { randomUUID } from 'node:crypto';
-import { pause } from '../../base/retry.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import { pause } from '../../base/async/retry.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { consumerGroupHeartbeatApi } from '../../formats/protocol/messages/consumerGroupHeartbeat.ts';
 import type { Decoded } from '../../formats/protocol/schema.ts';
 import { describeCluster } from '../connection/metadata.ts';

@@ -1,6 +1,6 @@
 /** Plans and executes the deletion of a group of any type. It needs no partition leader. */
 
-import { toPartitionKey } from '../../base/topicPartition.ts';
+import { toPartitionKey } from '../../base/kafka/topicPartition.ts';
 import { type ActionResult, toActionResult } from '../actionResult.ts';
 import type { AdminService } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';

@@ -1,5 +1,5 @@
 /** Finds the topics of a reset that covers a whole group. */
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { findTopicInfo } from '../connection/metadata.ts';
 import type { ClusterInfo, GroupDetail, TopicInfo } from '../model.ts';

@@ -2,8 +2,8 @@
  * Admin calls that change a group's offsets, remove its members or delete it. The caller is not a group
  * member.
  */
-import { retry } from '../../base/retry.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import { retry } from '../../base/async/retry.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { zeroUuid } from '../../formats/protocol/bytes.ts';
 import { errorCodes } from '../../formats/protocol/errors.ts';
 import { consumerGroupHeartbeatApi } from '../../formats/protocol/messages/consumerGroupHeartbeat.ts';

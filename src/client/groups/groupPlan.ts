@@ -1,7 +1,7 @@
 /** The parts that the plans and results of all group actions share. */
 
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import type { LocalizableText } from '../../base/localizer.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
 import { type ActionResult, fromPartitionResults } from '../actionResult.ts';
 import type { PartitionResults } from '../adminService.ts';
 import { getClusterName } from '../clusterName.ts';

@@ -3,7 +3,7 @@
  * coordinator, which is the broker that listed it. The caller provides the end offsets.
  */
 
-import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
+import { partitionKey, type TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { listGroupsApi } from '../../formats/protocol/messages/listGroups.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';

@@ -1,7 +1,7 @@
 /** Finds the groups that consume each topic, using already described groups. It sends no requests. */
 
-import { addTo } from '../../base/multimap.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import { addTo } from '../../base/collections/multimap.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import {
   type GroupProgress,
   isUnsubscribed,

@@ -2,8 +2,9 @@
  * The interface between `membership.ts`, which has the shared member logic, and the two group protocols in
  * `classicMember.ts` and `consumerMember.ts`.
  */
-import { monotonicNow } from '../../base/clock.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
+
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { toKafkaError } from '../errors.ts';
 import type { Coordinator } from './coordinator.ts';

@@ -1,6 +1,6 @@
 /** Helpers for group members that several views share. */
-import { BoundedMap } from '../../base/boundedMap.ts';
-import { addTo } from '../../base/multimap.ts';
+import { BoundedMap } from '../../base/collections/boundedMap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { GroupDetail, GroupMember } from '../model.ts';
 
 const maxNumberedMembers = 10_000;

@@ -4,8 +4,8 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { pause } from '../../base/retry.ts';
-import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
+import { pause } from '../../base/async/retry.ts';
+import { partitionKey, type TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { zeroUuid } from '../../formats/protocol/bytes.ts';
 import { offsetCommitApi } from '../../formats/protocol/messages/offsetCommit.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';

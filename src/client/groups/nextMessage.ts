@@ -2,7 +2,7 @@
  * Finds the message that a group reads next. The committed offset alone does not identify it, because
  * transaction markers, aborted messages and compacted messages also occupy offsets.
  */
-import { pause } from '../../base/retry.ts';
+import { pause } from '../../base/async/retry.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { type KafkaError, localError } from '../errors.ts';

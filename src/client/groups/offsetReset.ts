@@ -1,7 +1,7 @@
 /** Computes the new offset of each partition for a group offset reset, without changing anything. */
 
+import { sum } from '../../base/collections/sum.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import { sum } from '../../base/sum.ts';
 import { describeOffsetBeyondEnd, describeTimeBeyondEnd } from '../describeBeyondEnd.ts';
 
 /** The same targets as in `kafka-consumer-groups.sh --reset-offsets`. */

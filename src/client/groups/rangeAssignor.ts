@@ -3,7 +3,7 @@
  * consecutive partitions. If the partitions cannot be divided evenly, the first members get one extra
  * partition each.
  */
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 
 export interface Subscription {
   readonly memberId: string;

@@ -1,6 +1,7 @@
 /** Checks that a group's consumers have stopped, for the front ends that do not wait for the user. */
-import { maxReconnectMs } from '../../base/closureIndex.ts';
-import { pollUntil } from '../../base/retry.ts';
+
+import { pollUntil } from '../../base/async/retry.ts';
+import { maxReconnectMs } from '../../base/kafka/closureIndex.ts';
 import type { StoppedMembers } from '../../cluster/diagnosis/connections/judgeConsumer.ts';
 import { errorCodes } from '../../formats/protocol/errors.ts';
 import { brokerError } from '../errors.ts';

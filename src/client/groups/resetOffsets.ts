@@ -1,6 +1,7 @@
 /** Plans and executes a reset of a group's offsets in one topic, or in all its topics. */
+
+import { type TopicPartition, toPartitionKey } from '../../base/kafka/topicPartition.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import { type TopicPartition, toPartitionKey } from '../../base/topicPartition.ts';
 import { type ActionResult, LeaderlessError } from '../actionResult.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { findTopicInfo, groupByTopic } from '../connection/metadata.ts';

@@ -4,7 +4,7 @@
  * finished too, so only the broker can count the remaining records.
  */
 
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { alterShareGroupOffsetsApi } from '../../formats/protocol/messages/alterShareGroupOffsets.ts';
 import { deleteShareGroupOffsetsApi } from '../../formats/protocol/messages/deleteShareGroupOffsets.ts';
 import { describeShareGroupOffsetsApi } from '../../formats/protocol/messages/describeShareGroupOffsets.ts';

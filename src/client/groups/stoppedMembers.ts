@@ -3,7 +3,7 @@
  * consumer, for example one whose session has expired at a breakpoint.
  */
 import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
-import { escapeUnprintable } from '../../base/textWidth.ts';
+import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import type { AbsentConsumer, StoppedMembers } from '../../cluster/diagnosis/connections/judgeConsumer.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { localError } from '../errors.ts';

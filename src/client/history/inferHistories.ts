@@ -1,6 +1,6 @@
 /** Derives the history of messages from committed offsets alone. It sends no requests. */
 
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { formatPartition, isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 import type {
   DeliveryState,

@@ -1,6 +1,6 @@
 /** Fits the parameters of the history requests into the size limit of a control request. */
 
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 import { maxHistoryOffsets, type PartitionSpans } from '../../cluster/diagnosis/history/messageHistory.ts';
 import type { PartitionOffset } from '../model.ts';

@@ -1,6 +1,6 @@
 /** Reads the messages from which publishing takes a topic's schema, partitioner and shape. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { monotonicNow } from '../../base/clock.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { toKafkaError } from '../errors.ts';

@@ -5,8 +5,8 @@
  */
 
 import { dirname } from 'node:path';
-import { monotonicNow } from '../../base/clock.ts';
-import { listFiles } from '../../base/listFiles.ts';
+import { listFiles } from '../../base/files/listFiles.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import type { AnyTypeFinder } from '../../formats/schema/protobuf/anyTypes.ts';
 import type { ProtobufSchema } from '../../formats/schema/protobuf/protobuf.ts';
 import { type Schema, SchemaError, type SchemaSource } from '../../formats/schema/schema.ts';

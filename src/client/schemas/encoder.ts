@@ -5,7 +5,7 @@
  */
 
 import { basename } from 'node:path';
-import { isObject } from '../../base/isObject.ts';
+import { isObject } from '../../base/json/isObject.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { parseJson, printJson } from '../../formats/schema/exactJson.ts';
 import { formatNameByKind, type RequestedSchema } from '../../formats/schema/origin.ts';

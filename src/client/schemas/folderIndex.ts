@@ -4,10 +4,10 @@
  */
 import { statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { BoundedMap } from '../../base/boundedMap.ts';
-import { monotonicNow } from '../../base/clock.ts';
-import { listFiles } from '../../base/listFiles.ts';
-import { addTo } from '../../base/multimap.ts';
+import { BoundedMap } from '../../base/collections/boundedMap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
+import { listFiles } from '../../base/files/listFiles.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 
 export interface IndexScope {
   /** Its subfolders are searched too. */

@@ -1,5 +1,5 @@
 /** Keeps background work from repeating a request or a login that a schema registry has denied. */
-import { monotonicNow } from '../../base/clock.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import { isRecentCheck, type RegistryDenials } from '../connection/denialMemory.ts';
 import { isInBackground } from '../connection/inBackground.ts';
 import { RejectedClientError } from '../errors.ts';

@@ -5,8 +5,8 @@
 import { Buffer } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { tryParseJson } from '../../base/tryParseJson.ts';
-import { userAgent } from '../../base/userAgent.ts';
+import { tryParseJson } from '../../base/json/tryParseJson.ts';
+import { userAgent } from '../../base/kafka/userAgent.ts';
 import { maskCredentials } from '../auth/maskCredentials.ts';
 import { withProxyAdvice } from '../auth/proxySettings.ts';
 import { toRequestOptions } from '../auth/requestOptions.ts';

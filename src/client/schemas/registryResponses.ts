@@ -2,7 +2,7 @@
  * Validates and converts the JSON responses of a schema registry. Each reader returns undefined for an
  * unexpected shape, because the URL may point to any server.
  */
-import { isObject } from '../../base/isObject.ts';
+import { isObject } from '../../base/json/isObject.ts';
 import type { RegisteredSchema, SubjectReference, SubjectVersion } from './registryService.ts';
 
 export type ResponseReader<Value> = (json: unknown) => Value | undefined;

@@ -5,8 +5,8 @@
  */
 
 import { basename } from 'node:path';
-import { monotonicNow } from '../../base/clock.ts';
 import type { Localizer } from '../../base/localizer.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import type { DecodingFailure, SchemaInfo } from '../../formats/messages/decoded.ts';
 import type { Schema, SchemaSource } from '../../formats/schema/schema.ts';
 import type { SchemaIdentifier } from '../../formats/schema/wire.ts';

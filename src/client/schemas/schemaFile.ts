@@ -5,8 +5,8 @@
 
 import { readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, extname, join, resolve } from 'node:path';
-import { containsPath } from '../../base/containsPath.ts';
-import { decodeValidText } from '../../base/decodeText.ts';
+import { containsPath } from '../../base/files/containsPath.ts';
+import { decodeValidText } from '../../base/text/decodeText.ts';
 import { avroIdlMessage } from '../../formats/schema/avro/schemaJson.ts';
 import { getMember, parseJson, parseJsonWithComments } from '../../formats/schema/exactJson.ts';
 import { stringValue } from '../../formats/schema/jsonText.ts';

@@ -1,6 +1,6 @@
 /** Derives names from a schema: its file name, its topic, and `.kafka` blocks that use it. */
 
-import { portableFileName } from '../../base/portableFileName.ts';
+import { portableFileName } from '../../base/files/portableFileName.ts';
 import { writeSchemaFormat } from '../../formats/kafkaFile/schemaFormat.ts';
 import type { SchemaKind } from '../../formats/schema/schema.ts';
 import type { RegisteredSchema, SubjectVersion } from './registryService.ts';

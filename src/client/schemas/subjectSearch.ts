@@ -3,7 +3,7 @@
  * name. It does not depend on VS Code.
  */
 import { basename, relative } from 'node:path';
-import { isPattern } from '../../base/wildcard.ts';
+import { isPattern } from '../../base/text/wildcard.ts';
 import { SchemaError, type SchemaSource } from '../../formats/schema/schema.ts';
 import { RegistryError, type RegistryService } from './registryService.ts';
 import type { TopicChoices } from './topicChoices.ts';

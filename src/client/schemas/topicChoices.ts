@@ -7,10 +7,10 @@
 import { readFile, stat } from 'node:fs/promises';
 import { join, relative, resolve, sep } from 'node:path';
 import { applyEdits, modify } from 'jsonc-parser';
-import { decodeText } from '../../base/decodeText.ts';
-import { lineNumberAt } from '../../base/lineIndex.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { matchesPattern } from '../../base/wildcard.ts';
+import { decodeText } from '../../base/text/decodeText.ts';
+import { lineNumberAt } from '../../base/text/lineIndex.ts';
+import { matchesPattern } from '../../base/text/wildcard.ts';
 import { dropDuplicateKeys } from '../../formats/schema/dropDuplicateKeys.ts';
 import {
   getMember,

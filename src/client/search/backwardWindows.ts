@@ -3,7 +3,7 @@
  * has been read. The first window is small, and the following ones grow while they are fast.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { partitionKey } from '../../base/topicPartition.ts';
+import { partitionKey } from '../../base/kafka/topicPartition.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { mergeByTime } from '../../formats/messages/timeMerge.ts';
 import type { ClusterService } from '../clusterService.ts';

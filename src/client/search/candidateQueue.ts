@@ -3,7 +3,7 @@
  * been searched. In the merge, a placeholder represents each run of messages that the prefilter rejected.
  */
 
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import type { StoredBatch, StoredRecord } from '../../formats/messages/message.ts';
 import { type MergeItem, TimeMerge } from '../../formats/messages/timeMerge.ts';
 import type { RecordFilter } from '../../formats/protocol/records.ts';

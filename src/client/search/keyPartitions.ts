@@ -1,6 +1,6 @@
 /** Predicts the partitions of a key. A producer can choose any other partition, too. */
 
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { hashKey, hashNames } from '../../cluster/diagnosis/keyHashes.ts';
 
 /**

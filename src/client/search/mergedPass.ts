@@ -1,9 +1,9 @@
 /** Reads one range per partition, and tests the candidates oldest first in bounded memory. */
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { monotonicNow } from '../../base/clock.ts';
-import { TaskQueue } from '../../base/taskQueue.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import { TaskQueue } from '../../base/async/taskQueue.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import { estimateUnpackedBytes } from '../../formats/messages/formats/detectCompression.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { isSameRecord } from '../../formats/messages/recordList.ts';

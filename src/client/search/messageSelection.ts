@@ -4,7 +4,7 @@
  */
 
 import { englishLocalizer } from '../../base/localizer.ts';
-import { escapeUnprintable } from '../../base/textWidth.ts';
+import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import { compileConditions, type ExpressionCondition } from '../../formats/messages/filter/conditions.ts';
 import {
   describeEvaluationFailure,

@@ -3,7 +3,7 @@
  * its memory use does not depend on the size of the ranges.
  */
 
-import { toPartitionKey } from '../../base/topicPartition.ts';
+import { toPartitionKey } from '../../base/kafka/topicPartition.ts';
 import { mergeSpans } from '../../cluster/diagnosis/history/spans.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';

@@ -1,6 +1,6 @@
 /** The input and the output of `scanRanges`. */
 
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import type { StoredBatch, StoredRecord } from '../../formats/messages/message.ts';
 import type { RecordFilter } from '../../formats/protocol/records.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';

@@ -1,6 +1,6 @@
 /** The limits, counters and failures of a scan, which all its passes share. */
 
-import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
+import { partitionKey, type TopicPartition } from '../../base/kafka/topicPartition.ts';
 import type { StoredBatch, StoredRecord } from '../../formats/messages/message.ts';
 import type { RecordFilter } from '../../formats/protocol/records.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';

@@ -1,6 +1,7 @@
 /** Formats the parts of a cluster that a trace did not search. */
+
+import { addTo } from '../../base/collections/multimap.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import { addTo } from '../../base/multimap.ts';
 import type { TraceGap, TraceGapReason } from './traceValue.ts';
 
 const maxListedTopics = 8;

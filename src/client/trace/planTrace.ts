@@ -1,7 +1,7 @@
 /** Selects the topics and the offset ranges of a trace. */
 
-import { partitionKey } from '../../base/topicPartition.ts';
-import { isPattern } from '../../base/wildcard.ts';
+import { partitionKey } from '../../base/kafka/topicPartition.ts';
+import { isPattern } from '../../base/text/wildcard.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { groupByTopic } from '../connection/metadata.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';

@@ -1,7 +1,7 @@
 /** Runs the scanner for a trace, collects the steps, and accounts for every offset that it did not search. */
 
-import { forEachInSlices } from '../../base/slices.ts';
-import { partitionKey } from '../../base/topicPartition.ts';
+import { forEachInSlices } from '../../base/async/slices.ts';
+import { partitionKey } from '../../base/kafka/topicPartition.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { memoryCost } from '../../formats/messages/recordList.ts';
 import type { ClusterService } from '../clusterService.ts';

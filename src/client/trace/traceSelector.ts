@@ -1,7 +1,7 @@
 /** Decodes the candidates of a trace, and selects those that contain its value. */
 
-import { addTo } from '../../base/multimap.ts';
-import { forEachInSlices } from '../../base/slices.ts';
+import { forEachInSlices } from '../../base/async/slices.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import { isReadableText } from '../../formats/messages/bytes.ts';
 import { findDecodingProblem } from '../../formats/messages/filter/findUnsearchedPart.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';

@@ -6,8 +6,8 @@
  * within their `IdentifierScope`.
  */
 
-import { isObject } from '../../base/isObject.ts';
-import { isUuid } from '../../base/isUuid.ts';
+import { isObject } from '../../base/json/isObject.ts';
+import { isUuid } from '../../base/text/isUuid.ts';
 import { asBuffer, decodeUtf8 } from '../../formats/messages/bytes.ts';
 import { decodedText, headerText } from '../../formats/messages/decoded.ts';
 import { formatFieldPath } from '../../formats/messages/filter/fieldPath.ts';

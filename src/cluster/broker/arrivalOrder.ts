@@ -2,7 +2,7 @@
  * Records the order in which messages arrived in a topic's partitions. Timestamps cannot provide this
  * order, because producers choose them. File times cannot either, because a copy or a restore changes them.
  */
-import { partitionPoint } from '../../base/partitionPoint.ts';
+import { partitionPoint } from '../../base/collections/partitionPoint.ts';
 import type { Partition } from './replica/partition.ts';
 
 /** Adjacent batches, which all count as new as the last one. */

@@ -2,7 +2,7 @@
  * Creates missing topics on demand: topics covered by `auto.create.topics.enable`, Kafka's internal topics,
  * and the internal topics of Kafka Streams applications.
  */
-import { BoundedMap } from '../../base/boundedMap.ts';
+import { BoundedMap } from '../../base/collections/boundedMap.ts';
 import { errorByCode, errorCodes } from '../../formats/protocol/errors.ts';
 import { createTopicsApi } from '../../formats/protocol/messages/createTopics.ts';
 import type { ClusterObserver } from './clusterObserver.ts';

@@ -2,7 +2,7 @@
  * Slows the writes to a topic whose backlog exceeds its share of the limit, and rejects them if its group is
  * stuck. Each such topic has a credit of bytes that it accepts without a delay, from any connection.
  */
-import type { ThrottledTopic } from '../../base/limitStatus.ts';
+import type { ThrottledTopic } from '../../base/kafka/limitStatus.ts';
 import type { LargeBacklog, LimitUsage } from './measureBacklogs.ts';
 
 interface TopicState {

@@ -3,7 +3,7 @@
  * is not affected by injected faults. It never modifies the cluster.
  */
 
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import {
   isControl,
   isTransactional,

@@ -3,10 +3,10 @@
  * the cluster.
  */
 
-import type { RemovalCause } from '../../base/removalCause.ts';
 import type { ErrorName } from '../../formats/protocol/errors.ts';
 import type { RequestHeader } from '../../formats/protocol/frames.ts';
 import type { Api } from '../../formats/protocol/schema.ts';
+import type { RemovalCause } from '../removalCause.ts';
 import type { CloseCause } from './closeListeners.ts';
 import type { GroupEvent, OffsetChange } from './group/groupEvents.ts';
 import type { GroupSnapshot } from './group/groupSnapshot.ts';

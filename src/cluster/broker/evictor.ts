@@ -1,5 +1,5 @@
 /** Deletes the messages that a limit has selected, in steps of limited cost, and counts them. */
-import type { TrimmedTopic } from '../../base/limitStatus.ts';
+import type { TrimmedTopic } from '../../base/kafka/limitStatus.ts';
 import type { DiskBudget } from './diskBudget.ts';
 import type { EvictionCandidate } from './evictionOrder.ts';
 import { SegmentCutter } from './log/segmentCutter.ts';

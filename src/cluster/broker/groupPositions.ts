@@ -3,7 +3,7 @@
  * partition from its committed offset, or from its fetch offset if it has no commit there. It needs no
  * message beyond the topic's retention.
  */
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { Broker } from './broker.ts';
 import type { FormerConsumer } from './clusterOptions.ts';
 import type { FetchPosition } from './fetch/consumerFetches.ts';

@@ -1,5 +1,5 @@
 /** The state of the memory or disk limit, as it is reported to the user. */
-import type { LimitStatus } from '../../base/limitStatus.ts';
+import type { LimitStatus } from '../../base/kafka/limitStatus.ts';
 import type { DiskLimitCause } from './diskBudget.ts';
 
 export interface MemoryUsage extends LimitStatus {

@@ -6,7 +6,7 @@
  * not apply. All replicas are emptied in one step, also on nodes that are down or isolated. No later election
  * can therefore bring a message back.
  */
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { Broker } from './broker.ts';
 import type { Disk } from './disk.ts';
 import { isInternalTopic } from './internalTopics.ts';

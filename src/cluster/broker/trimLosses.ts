@@ -1,6 +1,7 @@
 /** Counts the messages that a limit deletes before a group has committed them. A running group loses none. */
-import type { GroupLoss } from '../../base/limitStatus.ts';
-import { addTo } from '../../base/multimap.ts';
+
+import { addTo } from '../../base/collections/multimap.ts';
+import type { GroupLoss } from '../../base/kafka/limitStatus.ts';
 import type { Broker } from './broker.ts';
 import type { Partition } from './replica/partition.ts';
 

@@ -1,6 +1,6 @@
 /** Recognises client libraries, so that a fix can use the names of their settings. */
-import { isToolClientId } from '../../base/eddyIds.ts';
-import { isPracticeClientId } from '../../base/practiceClientId.ts';
+import { isToolClientId } from '../../base/kafka/eddyIds.ts';
+import { isPracticeClientId } from '../../base/kafka/practiceClientId.ts';
 
 /**
  * Clients that behave alike. `java` includes Spring. `librdkafka` includes its bindings, such as those for

@@ -1,6 +1,6 @@
 /** The clients that an Eddy cluster has observed. Times are in milliseconds since the epoch. */
 
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import type { ErrorName } from '../../formats/protocol/errors.ts';
 import type { ClientFamily } from './clientFamily.ts';
 import type { ClientProcess, MemberProcess, ObservedProcess } from './connections/clientProcess.ts';

@@ -1,6 +1,6 @@
 /** The state of a cluster as rules read it. An embedded and a remote cluster provide the same interface. */
 
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import type { RecordHeader } from '../../formats/messages/message.ts';
 import type { ClientFamily } from './clientFamily.ts';
 import type { ConnectState } from './connect/connectState.ts';

@@ -1,5 +1,5 @@
 /** Counts the waiting messages of a partition that precede an offset. */
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import type { MessageCount, ProgressSource } from './clusterState.ts';
 
 /** Subtracting offsets would also count transaction markers, aborted messages and compacted offsets. */

@@ -1,6 +1,6 @@
 /** Explains why a limit slows or rejects writes, and which groups have lost messages. */
 
-import type { LimitStatus, ThrottledTopic, TrimmedTopic } from '../../base/limitStatus.ts';
+import type { LimitStatus, ThrottledTopic, TrimmedTopic } from '../../base/kafka/limitStatus.ts';
 import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
 
 export interface LimitNotice {

@@ -1,6 +1,6 @@
 /** Explains a topic that is empty because its messages were removed. */
 import type { Localizer } from '../../base/localizer.ts';
-import type { RemovalCause } from '../../base/removalCause.ts';
+import type { RemovalCause } from '../removalCause.ts';
 
 export interface Removal {
   /** Undefined if it is unknown. Only the Eddy broker that has removed the messages reports it. */

@@ -1,6 +1,6 @@
 /** The client activity that rules observe. Only an embedded cluster reports it. */
 
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import type { ErrorName } from '../../formats/protocol/errors.ts';
 import type { Api } from '../../formats/protocol/schema.ts';
 import type { ClientFamily } from './clientFamily.ts';

@@ -1,5 +1,5 @@
 /** Samples the new messages of applications' topics at a limited rate, for the rules that compare them. */
-import { BoundedMap } from '../../base/boundedMap.ts';
+import { BoundedMap } from '../../base/collections/boundedMap.ts';
 import { hasErrorHeaders } from '../../formats/messages/deadLetters/deadLetter.ts';
 import { type ClusterState, formatPartition, type SampledMessage, type TopicState } from './clusterState.ts';
 

@@ -1,5 +1,5 @@
 /** Selects and formats the findings that may explain why a test has failed. */
-import { isObject } from '../../base/isObject.ts';
+import { isObject } from '../../base/json/isObject.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import type { Finding } from './rule.ts';
 import { explainFinding } from './ruleTable.ts';

@@ -1,6 +1,6 @@
 /** The result of a diagnosis, as a cluster or a client returns it. */
 
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import type { ClientFamily } from './clientFamily.ts';
 import type { ConnectState } from './connect/connectState.ts';
 import type { Finding } from './rule.ts';

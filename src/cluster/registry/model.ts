@@ -4,7 +4,7 @@
  */
 
 import { errorMessage } from '../../base/errors.ts';
-import { isObject } from '../../base/isObject.ts';
+import { isObject } from '../../base/json/isObject.ts';
 import type { SchemaKind } from '../../formats/schema/schema.ts';
 import { RegistryApiError } from './registryApiError.ts';
 import { type RuleSet, readRuleSet } from './ruleSet.ts';

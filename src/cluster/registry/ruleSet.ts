@@ -1,5 +1,5 @@
 /** The rules of a data contract. The registry stores and returns them, and the clients execute them. */
-import { isObject } from '../../base/isObject.ts';
+import { isObject } from '../../base/json/isObject.ts';
 import { RegistryApiError } from './registryApiError.ts';
 
 export type RuleSet = Readonly<Record<string, unknown>>;

@@ -1,5 +1,5 @@
 /** The metadata of a schema version. Clients use its properties to select a version. */
-import { isObject } from '../../base/isObject.ts';
+import { isObject } from '../../base/json/isObject.ts';
 import { RegistryApiError } from './registryApiError.ts';
 
 /** Names and lists are sorted, and empty parts are omitted. Equal metadata therefore has equal JSON. */

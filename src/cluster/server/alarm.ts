@@ -6,7 +6,7 @@
  * cluster's history, because `Cluster.advanceTo` runs each deadline at its scheduled time, and does so before
  * any new input. While clients are active, only the routine deadlines between nodes wait that long.
  */
-import type { Clock } from '../../base/clock.ts';
+import type { Clock } from '../../base/time/clock.ts';
 
 /** The maximum delay of a Node.js timer. For a later deadline, the alarm is set again after it fires. */
 const maxTimerMs = 2 ** 31 - 1;

@@ -1,8 +1,8 @@
 /** Handles the control messages from the main thread, and sends one response to each. */
 
+import { TaskQueue } from '../../base/async/taskQueue.ts';
 import { errorMessage, errorStack } from '../../base/errors.ts';
-import { writeSaveSummary } from '../../base/saveSummary.ts';
-import { TaskQueue } from '../../base/taskQueue.ts';
+import { writeSaveSummary } from '../../base/storedData/saveSummary.ts';
 import type {
   ClusterRequest,
   ClusterResponse,

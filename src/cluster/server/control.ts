@@ -4,7 +4,7 @@
  * of `server/` that `editor/` may import.
  */
 
-import type { PortDenial } from '../../base/describePortDenial.ts';
+import type { PortDenial } from '../../base/process/describePortDenial.ts';
 import type { Fault } from '../../formats/faults/fault.ts';
 import type { NamingPolicy } from '../../formats/naming/policy.ts';
 import type { PublishedRange } from '../../formats/protocol/publishedRange.ts';

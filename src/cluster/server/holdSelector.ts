@@ -1,5 +1,5 @@
 /** Selects the clients that the brokers hold, and reports each change to the brokers and the diagnosis. */
-import { BoundedMap } from '../../base/boundedMap.ts';
+import { BoundedMap } from '../../base/collections/boundedMap.ts';
 import type { ClientConnection } from '../broker/clusterObserver.ts';
 import type { ClientHold, ConsumerHold } from '../broker/hold/clientHold.ts';
 import type { ProcessHold } from '../broker/hold/processHold.ts';

@@ -3,7 +3,7 @@
  * a group coordinator does, so it needs no authentication. It reads only committed records.
  */
 import { setTimeout as pause } from 'node:timers/promises';
-import { TaskQueue } from '../../base/taskQueue.ts';
+import { TaskQueue } from '../../base/async/taskQueue.ts';
 import { codecs } from '../../formats/compression/codecs.ts';
 import { errorByCode, errorCodes } from '../../formats/protocol/errors.ts';
 import { batchPositions, batchView, isControl } from '../../formats/protocol/recordBatch.ts';

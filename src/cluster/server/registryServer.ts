@@ -6,7 +6,7 @@
 import { createHash } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { errorMessage } from '../../base/errors.ts';
-import { userAgent } from '../../base/userAgent.ts';
+import { userAgent } from '../../base/kafka/userAgent.ts';
 import { RegistryApiError } from '../registry/registryApiError.ts';
 import { handleRegistryRequest, needsSchemaTools, type RegistryRequest } from '../registry/routes.ts';
 import type { SchemaTools } from '../registry/schemaInspector.ts';

@@ -3,7 +3,7 @@
  * randomness, and one timer for the next deadline. This file contains no Kafka logic.
  */
 
-import { Clock } from '../../base/clock.ts';
+import { Clock } from '../../base/time/clock.ts';
 import { validateDelay, validateFault } from '../../formats/faults/faultValidation.ts';
 import { Cluster } from '../broker/cluster.ts';
 import { ClusterInspector } from '../broker/clusterInspector.ts';

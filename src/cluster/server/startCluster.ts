@@ -4,8 +4,8 @@
  */
 
 import { hostname, platform } from 'node:os';
-import { crashAdvice } from '../../base/crashAdvice.ts';
-import { getLimitMebibytes } from '../../base/messageLimit.ts';
+import { crashAdvice } from '../../base/kafka/crashAdvice.ts';
+import { getLimitMebibytes } from '../../base/kafka/messageLimit.ts';
 import type { ServerOptions } from './control.ts';
 import { getMinIds, isRecentRecovery } from './crashRecovery.ts';
 import { loopbackHost } from './network/loopback.ts';

@@ -1,5 +1,5 @@
 /** Describes the data of a running cluster for the summary file of its save. */
-import type { SaveSummary } from '../../base/saveSummary.ts';
+import type { SaveSummary } from '../../base/storedData/saveSummary.ts';
 import { schemasTopic } from '../../formats/schema/schemasTopic.ts';
 import type { KafkaServer } from './server.ts';
 import { isDisturbed } from './status.ts';

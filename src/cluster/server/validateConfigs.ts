@@ -1,7 +1,7 @@
 /** Validates the broker and topic configs that a user sets at startup, and explains how to correct them. */
 
-import { findSimilarName } from '../../base/findSimilarName.ts';
 import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
+import { findSimilarName } from '../../base/text/findSimilarName.ts';
 import type { ConfigDefinition } from '../broker/config/configDefinition.ts';
 import { brokerConfigs } from '../broker/config/configDefinitions.ts';
 import { validateConfigValue } from '../broker/config/configValues.ts';

@@ -1,5 +1,5 @@
 /** The source of `dist/worker.cjs`. It runs the bundle of `worker.ts` with the code cache. */
 import { join } from 'node:path';
-import { runWithCodeCache } from '../../base/codeCache.ts';
+import { runWithCodeCache } from '../../base/process/codeCache.ts';
 
 void runWithCodeCache(join(__dirname, 'workerMain.cjs'), 'worker');

@@ -1,7 +1,7 @@
 /** Describes a cluster port that is in use or denied, and names its process if that can be identified. */
 
 import * as vscode from 'vscode';
-import { describePortDenial } from '../../base/describePortDenial.ts';
+import { describePortDenial } from '../../base/process/describePortDenial.ts';
 import { isEddyCluster } from '../../client/connection/metadata.ts';
 import type { ClusterInfo, ClusterSecurity } from '../../client/model.ts';
 import type { RegistryStatus, ServerOptions } from '../../cluster/server/control.ts';

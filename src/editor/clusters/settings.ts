@@ -1,6 +1,6 @@
 /** Reads the `eddy.cluster.*` settings. */
 import * as vscode from 'vscode';
-import { getLimitMebibytes } from '../../base/messageLimit.ts';
+import { getLimitMebibytes } from '../../base/kafka/messageLimit.ts';
 import type { DataPlace } from '../../services/clusters/embedded/savedDataStore.ts';
 import { type ClusterSettings, toServerOptions } from '../../services/clusters/embedded/serverOptions.ts';
 

@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import { DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { AsyncSelection } from '../../services/clusters/asyncSelection.ts';
 import type { ClusterControl } from '../../services/clusters/embedded/clusterControl.ts';

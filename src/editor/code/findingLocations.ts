@@ -1,7 +1,7 @@
 /** Finds the code of a finding in the workspace, including unsaved changes. */
 
 import * as vscode from 'vscode';
-import { readSmallFile } from '../../base/readSmallFile.ts';
+import { readSmallFile } from '../../base/files/readSmallFile.ts';
 import type { Subject } from '../../cluster/diagnosis/rule.ts';
 import type { FlowOwners } from '../../services/flow/flowOwners.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';

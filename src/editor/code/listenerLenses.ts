@@ -5,8 +5,8 @@
 
 import * as vscode from 'vscode';
 import type { LocatedUse } from '../../analysis/workspace/control.ts';
-import { DisposableStore } from '../../base/disposable.ts';
-import { isTestPath } from '../../base/projectPaths.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
+import { isTestPath } from '../../base/files/projectPaths.ts';
 import { appendClusterName } from '../../client/clusterName.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { isKafkaFile } from '../common/blocks.ts';

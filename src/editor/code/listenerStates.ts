@@ -2,7 +2,7 @@
 import type * as vscode from 'vscode';
 import type { LocatedUse } from '../../analysis/workspace/control.ts';
 import type { TopicReference, WorkspaceModel } from '../../analysis/workspace/model/workspaceModel.ts';
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
 import { listLatestGroupIds, type TopicSummary } from '../../views/sidebar/topicSummary.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';

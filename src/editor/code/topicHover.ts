@@ -5,8 +5,8 @@
  */
 
 import * as vscode from 'vscode';
-import { describeNoReaders } from '../../base/completeness.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { describeNoReaders } from '../../base/kafka/completeness.ts';
 import {
   describeTemporaryGroups,
   explainUnsubscribed,

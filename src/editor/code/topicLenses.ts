@@ -6,7 +6,7 @@
 import * as vscode from 'vscode';
 import type { LocatedUse } from '../../analysis/workspace/control.ts';
 import { type LensTarget, listLensTargets } from '../../analysis/workspace/model/listLensTargets.ts';
-import { DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { isDeniedGroup } from '../../client/assessLists.ts';
 import { formatDeniedTopic } from '../../client/explainDeniedTopics.ts';

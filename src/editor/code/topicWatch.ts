@@ -4,8 +4,8 @@
  */
 
 import * as vscode from 'vscode';
+import type { Disposable } from '../../base/async/disposable.ts';
 import { ChangeDetector } from '../../base/changeDetector.ts';
-import type { Disposable } from '../../base/disposable.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { listViewInputs } from '../../services/clusters/live/listViewInputs.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';

@@ -7,7 +7,7 @@ import * as vscode from 'vscode';
 import { formatAsyncApi } from '../../analysis/workspace/model/asyncApiDocument.ts';
 import { formatMermaidDiagram } from '../../analysis/workspace/model/mermaidDiagram.ts';
 import { type ServiceTopic, serviceTopics } from '../../analysis/workspace/model/topicMap.ts';
-import { DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
 import { groupTopicRows } from '../../views/sidebar/topicFolders.ts';

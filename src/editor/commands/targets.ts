@@ -4,8 +4,8 @@
  * resolver returns undefined if the command must not run.
  */
 import * as vscode from 'vscode';
-import { explainIncompleteList } from '../../base/completeness.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { explainIncompleteList } from '../../base/kafka/completeness.ts';
 import { assessLists } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';

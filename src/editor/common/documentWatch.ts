@@ -1,7 +1,7 @@
 /** Checks documents when they open, after a typing pause, and on request, and reports when they close. */
 
 import * as vscode from 'vscode';
-import { DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
 
 const debounceMs = 250;
 

@@ -1,6 +1,6 @@
 /** Limits the editor's searches and documents to the checkouts that the user has opened. */
 import * as vscode from 'vscode';
-import { isInOtherCheckout } from '../../base/otherCheckouts.ts';
+import { isInOtherCheckout } from '../../base/files/otherCheckouts.ts';
 
 /** Higher than the limits of the callers, so that copies in worktrees do not displace the project's files. */
 const maxCandidates = 20_000;

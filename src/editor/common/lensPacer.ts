@@ -3,7 +3,7 @@
  * its lenses again, so it is fired only if a visible lens is outdated, and only when `LensTimer` allows it.
  */
 import * as vscode from 'vscode';
-import { DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
 import { LensCommands } from './lensCommands.ts';
 import { LensTimer } from './lensTimer.ts';
 

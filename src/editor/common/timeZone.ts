@@ -1,8 +1,8 @@
 /** Returns whether times are shown in UTC. One setting applies to all views. */
 
 import * as vscode from 'vscode';
-import { getPageTimeZone } from '../../base/pageTimeZone.ts';
-import { toDateText } from '../../base/timeText.ts';
+import { getPageTimeZone } from '../../base/time/pageTimeZone.ts';
+import { toDateText } from '../../base/time/timeText.ts';
 
 /** A single timer until midnight would be late after the computer has slept. */
 const dayCheckIntervalMs = 30_000;

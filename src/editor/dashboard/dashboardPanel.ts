@@ -5,7 +5,7 @@
 
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
-import { pollUntil } from '../../base/retry.ts';
+import { pollUntil } from '../../base/async/retry.ts';
 import { DashboardPoller } from '../../views/dashboard/dashboardPoller.ts';
 import type { DashboardUpdate, DashboardViewId } from '../../views/dashboard/dashboardProtocol.ts';
 import type { DashboardSession } from '../../views/dashboard/dashboardSession.ts';

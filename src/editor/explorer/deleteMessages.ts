@@ -1,6 +1,6 @@
 /** The prompts of the Delete Messages command. */
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { parseOffset } from '../../base/parseOffset.ts';
+import { parseOffset } from '../../base/kafka/parseOffset.ts';
 import { describeClusterResult, getClusterName } from '../../client/clusterName.ts';
 import {
   countPurgedOffsets,

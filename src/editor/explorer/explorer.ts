@@ -4,11 +4,11 @@
  */
 
 import * as vscode from 'vscode';
+import { type Disposable, DisposableStore } from '../../base/async/disposable.ts';
+import { pollUntil } from '../../base/async/retry.ts';
 import { ChangeDetector } from '../../base/changeDetector.ts';
-import { type Disposable, DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { lazy } from '../../base/lazy.ts';
-import { pollUntil } from '../../base/retry.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
 import type { GroupDetail, TopicInfo } from '../../client/model.ts';
 import { ClientWatcher } from '../../services/clusters/embedded/clientWatcher.ts';

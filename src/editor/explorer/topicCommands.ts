@@ -5,8 +5,8 @@
 
 import * as vscode from 'vscode';
 import type { WorkspaceModel } from '../../analysis/workspace/model/workspaceModel.ts';
-import { formatLimitedList } from '../../base/formatLimitedList.ts';
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { formatLimitedList } from '../../base/text/formatLimitedList.ts';
 import { describeClusterResult, prefixClusterName } from '../../client/clusterName.ts';
 import { executeTopicDeletion, planTopicDeletion } from '../../services/admin/topicDeletion.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';

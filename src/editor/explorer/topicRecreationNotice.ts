@@ -1,7 +1,7 @@
 /** Warns once if a topic that the user deleted is created again, and names the client that caused it. */
 
 import * as vscode from 'vscode';
-import { DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import { RecreatedTopicDetector } from '../../services/clusters/live/recreatedTopicDetector.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';

@@ -5,7 +5,7 @@
 
 import { setImmediate } from 'node:timers/promises';
 import * as vscode from 'vscode';
-import { DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
 import { PendingRefreshes } from '../../views/sidebar/pendingRefreshes.ts';
 import { diffTrees, findPath, getTooltip, type Target, type TreeNode } from '../../views/sidebar/tree.ts';
 import type { DisplayedRow } from '../commands/restoreLostRows.ts';

@@ -1,6 +1,6 @@
 /** Shows findings in the Problems panel, at their listener or producer, with their actions as quick fixes. */
 import * as vscode from 'vscode';
-import { DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
 import type { DisplayedFinding } from '../../services/clusters/live/displayedFinding.ts';
 import type { LiveFindings } from '../../services/clusters/live/liveFindings.ts';
 import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';

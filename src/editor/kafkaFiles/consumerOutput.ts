@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import { DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
 import type { ReceivedRecord } from '../../formats/messages/message.ts';
 import type { RecordFormats } from '../../services/run/formatRecord.ts';
 import { RecordHistory } from '../../services/run/recordHistory.ts';

@@ -4,8 +4,8 @@
  */
 
 import * as vscode from 'vscode';
-import { DisposableStore } from '../../base/disposable.ts';
-import { forEachInSlices } from '../../base/slices.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
+import { forEachInSlices } from '../../base/async/slices.ts';
 import { appendClusterName } from '../../client/clusterName.ts';
 import { formatDeniedTopic } from '../../client/explainDeniedTopics.ts';
 import { callsFunctions, findBlockProblems, findFileProblems } from '../../formats/kafkaFile/findProblems.ts';

@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import { DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import { callsFunctions } from '../../formats/kafkaFile/findProblems.ts';
 import type { KafkaFileBlock, PositionedBlock } from '../../formats/kafkaFile/syntax.ts';

@@ -1,7 +1,7 @@
 /** Provides the code lenses of `.kafka` files, and refreshes them when their state changes. */
 
 import * as vscode from 'vscode';
-import { DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
 import { type KafkaFile, shiftSpan } from '../../formats/kafkaFile/syntax.ts';
 import { clusterAt } from '../../formats/kafkaFile/variables/definitions.ts';
 import { findRowFile } from '../../formats/kafkaFile/variables/rows.ts';

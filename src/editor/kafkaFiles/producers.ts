@@ -5,7 +5,7 @@
 
 import { posix } from 'node:path';
 import * as vscode from 'vscode';
-import { every } from '../../base/every.ts';
+import { every } from '../../base/async/every.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { appendClusterName, prefixClusterName } from '../../client/clusterName.ts';
 import { PublishSchedule, type ScheduledSend } from '../../client/produce/publishSchedule.ts';

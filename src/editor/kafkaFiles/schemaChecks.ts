@@ -6,7 +6,7 @@
 
 import { resolve } from 'node:path';
 import * as vscode from 'vscode';
-import { DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
 import type { EncoderFailure, TopicEncoder } from '../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';

@@ -5,8 +5,8 @@
  */
 
 import * as vscode from 'vscode';
-import { monotonicNow } from '../../base/clock.ts';
-import { DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
 import { TopicEncoders } from '../../client/produce/encoding/topicEncoders.ts';
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';

@@ -1,7 +1,7 @@
 /** Connects the lessons to this window's cluster, and registers the Learn view. */
 
 import * as vscode from 'vscode';
-import { every } from '../../base/every.ts';
+import { every } from '../../base/async/every.ts';
 import type { Activities } from '../../services/clusters/live/activities.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { DashboardViewState } from '../../views/dashboard/dashboardViewState.ts';

@@ -5,9 +5,9 @@
 
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import * as vscode from 'vscode';
-import { explainIncompleteList } from '../../base/completeness.ts';
-import { DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { explainIncompleteList } from '../../base/kafka/completeness.ts';
 import { auditNames, type NamingAudit } from '../../formats/naming/audit.ts';
 import { type AuditFormat, type AuditSource, exportAudit } from '../../formats/naming/auditExport.ts';
 import { formatAuditReport } from '../../formats/naming/auditReport.ts';

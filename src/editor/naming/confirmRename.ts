@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import { uniquePathSuffixes } from '../../analysis/workspace/model/services.ts';
-import { formatLimitedList } from '../../base/formatLimitedList.ts';
+import { formatLimitedList } from '../../base/text/formatLimitedList.ts';
 import {
   describeEditGroup,
   describeOtherEnd,

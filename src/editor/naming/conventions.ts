@@ -6,8 +6,8 @@
 import { posix } from 'node:path';
 import * as vscode from 'vscode';
 import { scannedFolder, TopicOrigins } from '../../analysis/workspace/model/topicOrigins.ts';
-import { DisposableStore } from '../../base/disposable.ts';
-import { LineIndex } from '../../base/lineIndex.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
+import { LineIndex } from '../../base/text/lineIndex.ts';
 import { checkNewName, explainRejectedName } from '../../formats/naming/checkNewName.ts';
 import type {
   NameContext,

@@ -1,7 +1,7 @@
 /** Publishes the linter's findings as one diagnostic per occurrence of a topic name. */
 
 import * as vscode from 'vscode';
-import { DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
 import type { FindingSeverity } from '../../formats/naming/convention.ts';
 import { type MergedFinding, mergeFindings } from '../../formats/naming/mergeFindings.ts';
 import { isKafkaFile } from '../common/blocks.ts';

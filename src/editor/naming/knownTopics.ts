@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import { DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 

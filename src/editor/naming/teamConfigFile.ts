@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as vscode from 'vscode';
-import { listAncestors } from '../../base/listAncestors.ts';
+import { listAncestors } from '../../base/files/listAncestors.ts';
 import { teamConfigPath } from '../../formats/naming/teamConfig.ts';
 
 /** Returns the folder that has the file. If there is none, returns the workspace folder's own URI. */

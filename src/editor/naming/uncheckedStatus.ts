@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import { DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
 export class UncheckedStatus implements vscode.Disposable {

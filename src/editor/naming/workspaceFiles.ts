@@ -1,7 +1,7 @@
 /** Selects the files of a scan, and converts between their folder-relative paths and the editor's URIs. */
 import * as vscode from 'vscode';
 import type { FileNames, FolderScanResult } from '../../analysis/workspace/control.ts';
-import { generatedFolders, isInFolders } from '../../base/skippedFolders.ts';
+import { generatedFolders, isInFolders } from '../../base/files/skippedFolders.ts';
 
 /** Matches nearly every text that contains a topic name. */
 export const kafkaHintPattern =

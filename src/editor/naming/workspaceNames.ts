@@ -13,8 +13,8 @@ import type {
 } from '../../analysis/workspace/control.ts';
 import type { TopicReference } from '../../analysis/workspace/model/workspaceModel.ts';
 import { type IndexedFolder, WorkspaceIndex } from '../../analysis/workspace/workspaceIndex.ts';
-import { DisposableStore } from '../../base/disposable.ts';
-import { forEachInSlices } from '../../base/slices.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
+import { forEachInSlices } from '../../base/async/slices.ts';
 import { omitConventionFindings } from '../../formats/naming/checkNewName.ts';
 import type { NamingConvention } from '../../formats/naming/convention.ts';
 import { type NameEvaluation, NameLinter } from '../../formats/naming/nameLinter.ts';

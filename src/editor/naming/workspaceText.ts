@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import * as vscode from 'vscode';
-import { type DecodedText, decodeText, getFallbackEncoding } from '../../base/decodeText.ts';
+import { type DecodedText, decodeText, getFallbackEncoding } from '../../base/text/decodeText.ts';
 
 /** Returns undefined if the file does not exist. */
 export async function readWorkspaceText(file: vscode.Uri): Promise<string | undefined> {

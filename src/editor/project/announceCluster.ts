@@ -1,7 +1,7 @@
 /** Keeps the announcement of the local cluster up to date, so that `eddy mcp` and terminals can use it. */
 import * as vscode from 'vscode';
+import { pollUntil } from '../../base/async/retry.ts';
 import { errorMessage } from '../../base/errors.ts';
-import { pollUntil } from '../../base/retry.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import { listWorkspaceRoots } from '../clusters/projectFile.ts';

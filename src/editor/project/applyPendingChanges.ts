@@ -1,7 +1,7 @@
 /** The Apply Cluster File command. It lists the pending changes, and applies them after confirmation. */
 
 import * as vscode from 'vscode';
-import { formatLimitedList } from '../../base/formatLimitedList.ts';
+import { formatLimitedList } from '../../base/text/formatLimitedList.ts';
 import { prefixClusterName } from '../../client/clusterName.ts';
 import { applyComparison } from '../../services/clusters/embedded/applyComparison.ts';
 import {

@@ -2,7 +2,7 @@
 
 import { relative } from 'node:path';
 import * as vscode from 'vscode';
-import { formatLimitedList } from '../../base/formatLimitedList.ts';
+import { formatLimitedList } from '../../base/text/formatLimitedList.ts';
 import type { ImportReport } from '../../services/project/compose/describeImport.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import { runCommand } from '../commands/runCommand.ts';

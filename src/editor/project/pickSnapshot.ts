@@ -1,6 +1,6 @@
 /** The list of snapshots in Restore Snapshot. Each item has a button that deletes its snapshot. */
 import * as vscode from 'vscode';
-import { formatSize } from '../../base/formatSize.ts';
+import { formatSize } from '../../base/text/formatSize.ts';
 import type { SnapshotStore, StoredSnapshot } from '../../services/clusters/embedded/snapshotStore.ts';
 import type { PickItem } from '../../views/dashboard/host/dashboardHost.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import * as vscode from 'vscode';
-import { formatLimitedList } from '../../base/formatLimitedList.ts';
+import { formatLimitedList } from '../../base/text/formatLimitedList.ts';
 import { prefixClusterName } from '../../client/clusterName.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';

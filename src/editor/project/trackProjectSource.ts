@@ -4,7 +4,7 @@
  */
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
-import { packageFolders, toFolderGlob } from '../../base/skippedFolders.ts';
+import { packageFolders, toFolderGlob } from '../../base/files/skippedFolders.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import type { VisibleView } from '../clusters/startOnOpen.ts';
 import { listComposeFiles } from './importFromCompose.ts';

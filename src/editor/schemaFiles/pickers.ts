@@ -1,7 +1,7 @@
 /** Quick picks for a schema file and a subject. */
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
-import { packageFolders, toFolderGlob } from '../../base/skippedFolders.ts';
+import { packageFolders, toFolderGlob } from '../../base/files/skippedFolders.ts';
 import type { PickItem } from '../../views/dashboard/host/dashboardHost.ts';
 import { pickSchemaFile as pickProjectFile } from '../../views/dashboard/publish/pickSchemaFile.ts';
 import { findOwnFiles } from '../common/findOwnFiles.ts';

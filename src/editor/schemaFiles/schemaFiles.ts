@@ -4,8 +4,8 @@
  */
 
 import * as vscode from 'vscode';
-import { monotonicNow } from '../../base/clock.ts';
 import { errorMessage } from '../../base/errors.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
 import { getRegistrationStatus, type RegistrationStatus } from '../../client/schemas/registrationStatus.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';

@@ -3,8 +3,8 @@
 import { lstat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorCode } from '../../base/errors.ts';
-import { replaceFile } from '../../base/replaceFile.ts';
-import { mkdir, readFile, rm } from '../../base/retryingFs.ts';
+import { replaceFile } from '../../base/files/replaceFile.ts';
+import { mkdir, readFile, rm } from '../../base/files/retryingFs.ts';
 import { createLauncherScripts, type LauncherTarget, parseEditorId } from './launcherScript.ts';
 
 interface LauncherFile {

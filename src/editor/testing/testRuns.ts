@@ -4,9 +4,9 @@
  */
 
 import * as vscode from 'vscode';
+import { TaskQueue } from '../../base/async/taskQueue.ts';
 import { errorMessage } from '../../base/errors.ts';
-import { TaskQueue } from '../../base/taskQueue.ts';
-import { escapeUnprintable } from '../../base/textWidth.ts';
+import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import { getClusterName } from '../../client/clusterName.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { followTopic } from '../../client/produce/send/sendSettings.ts';

@@ -5,9 +5,9 @@
 
 import { posix } from 'node:path';
 import * as vscode from 'vscode';
-import { decodeTextOrEmpty } from '../../base/decodeText.ts';
-import { DisposableStore } from '../../base/disposable.ts';
-import { isInFolders, packageFolders, toFolderGlob } from '../../base/skippedFolders.ts';
+import { DisposableStore } from '../../base/async/disposable.ts';
+import { isInFolders, packageFolders, toFolderGlob } from '../../base/files/skippedFolders.ts';
+import { decodeTextOrEmpty } from '../../base/text/decodeText.ts';
 import { parseKafkaFile } from '../../formats/kafkaFile/parse.ts';
 import type { KafkaFile } from '../../formats/kafkaFile/syntax.ts';
 import { listActions } from '../../services/run/actions.ts';

@@ -2,7 +2,7 @@
  * Marks the reads that Eddy makes on its own, so that injected faults skip them. The mark is a range of
  * correlation IDs. Another client ID would need separate connections, and would escape a cluster's quotas.
  */
-import { isToolClientId } from '../../base/eddyIds.ts';
+import { isToolClientId } from '../../base/kafka/eddyIds.ts';
 import type { FaultableApi } from './fault.ts';
 
 /** The client adds this number to the correlation ID of a background request. */

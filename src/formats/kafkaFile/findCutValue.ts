@@ -1,5 +1,5 @@
 /** Finds a value that a Markdown heading has cut short. Each line that starts with `###` ends a block. */
-import { tryParseJson } from '../../base/tryParseJson.ts';
+import { tryParseJson } from '../../base/json/tryParseJson.ts';
 import {
   createProblem,
   findPragma,

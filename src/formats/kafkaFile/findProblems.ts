@@ -3,7 +3,7 @@
  * text that does not do what it appears to do. The linter checks topic names separately.
  */
 
-import { findSimilarName } from '../../base/findSimilarName.ts';
+import { findSimilarName } from '../../base/text/findSimilarName.ts';
 import { expectationProblems } from './expectation.ts';
 import { findCutValue } from './findCutValue.ts';
 import { findMergeConflicts } from './findMergeConflicts.ts';

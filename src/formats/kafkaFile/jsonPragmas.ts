@@ -4,7 +4,7 @@
  * empty or has surrounding whitespace.
  */
 
-import { tryParseJson } from '../../base/tryParseJson.ts';
+import { tryParseJson } from '../../base/json/tryParseJson.ts';
 import { createProblem, type Pragma, type TextSpan, type ValueOrProblem } from './syntax.ts';
 
 /** The format name that marks a header value as null. */

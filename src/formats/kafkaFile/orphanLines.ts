@@ -1,6 +1,6 @@
 /** Reports lines outside of blocks that look like a block header or part of a block. Such lines never run. */
 
-import { findSimilarName } from '../../base/findSimilarName.ts';
+import { findSimilarName } from '../../base/text/findSimilarName.ts';
 import { readPragma } from './parse.ts';
 import { checkMalformedPragma, pragmaProblems } from './pragmaProblems.ts';
 import {

@@ -4,7 +4,7 @@
  * without its check.
  */
 
-import { findSimilarName } from '../../base/findSimilarName.ts';
+import { findSimilarName } from '../../base/text/findSimilarName.ts';
 import {
   createProblem,
   type KafkaFileProblem,

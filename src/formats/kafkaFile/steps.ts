@@ -1,6 +1,7 @@
 /** Parses `-- @do:` steps, which run between blocks, and the durations in steps and `@within`. */
-import { parseDuration } from '../../base/duration.ts';
+
 import { errorMessage } from '../../base/errors.ts';
+import { parseDuration } from '../../base/time/duration.ts';
 import type { Fault } from '../faults/fault.ts';
 import { parseFault } from '../faults/faultSyntax.ts';
 import { pragmasAbove } from './outerPragmas.ts';

@@ -3,7 +3,7 @@
  * contain such lines, so an empty line above the value suppresses the warnings.
  */
 
-import { findSimilarName } from '../../base/findSimilarName.ts';
+import { findSimilarName } from '../../base/text/findSimilarName.ts';
 import { isProducerProperty } from './parse.ts';
 import {
   createProblem,

@@ -3,9 +3,9 @@
  * is lenient in the same cases as "Tools for Apache Kafka".
  */
 
-import { parseDuration } from '../../base/duration.ts';
-import { findSimilarName } from '../../base/findSimilarName.ts';
-import { parseAbsoluteTime, parseTime } from '../../base/parseTime.ts';
+import { findSimilarName } from '../../base/text/findSimilarName.ts';
+import { parseDuration } from '../../base/time/duration.ts';
+import { parseAbsoluteTime, parseTime } from '../../base/time/parseTime.ts';
 import {
   createProblem,
   type KafkaFileProblem,

@@ -2,7 +2,7 @@
  * Converts a message to JSON data of a limited size, for an agent. The fields are those of an export
  * (`jsonLine.ts`), and a text that was cut ends with `cutMarker`.
  */
-import { isObject } from '../../base/isObject.ts';
+import { isObject } from '../../base/json/isObject.ts';
 import type { RecordSide } from '../schema/wire.ts';
 import { asBuffer, decodeLosslessText } from './bytes.ts';
 import { decodedText } from './decoded.ts';

@@ -3,8 +3,8 @@
  * message of each partition and takes the oldest one. The offset order within a partition is preserved, even
  * if its timestamps are out of order.
  */
-import { addTo } from '../../base/multimap.ts';
-import { toPartitionKey } from '../../base/topicPartition.ts';
+import { addTo } from '../../base/collections/multimap.ts';
+import { toPartitionKey } from '../../base/kafka/topicPartition.ts';
 import type { StoredRecord } from './message.ts';
 
 type MergedPartition = Pick<StoredRecord, 'topic' | 'partition'>;

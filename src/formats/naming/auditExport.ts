@@ -1,5 +1,5 @@
 /** Exports an audit as CSV or JSON. The export contains every name and is always in English. */
-import type { Completeness } from '../../base/completeness.ts';
+import type { Completeness } from '../../base/kafka/completeness.ts';
 import { toCsvCell } from '../messages/csv/csvRow.ts';
 import type { AuditedName, NamingAudit } from './audit.ts';
 import type { NamingConvention } from './convention.ts';

@@ -3,7 +3,7 @@
  * caller provides the localizer. See `auditExport.ts` for CSV and JSON.
  */
 
-import { type Completeness, explainIncompleteList } from '../../base/completeness.ts';
+import { type Completeness, explainIncompleteList } from '../../base/kafka/completeness.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import type { AuditedName, NamingAudit } from './audit.ts';
 import type { NameVerdict } from './check.ts';

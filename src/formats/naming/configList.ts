@@ -12,7 +12,7 @@ import {
   type Node,
   parseTree,
 } from 'jsonc-parser';
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 
 /** Returns the file text with the missing strings added to the list at `key`. */
 export function addToConfigList(text: string, key: string, newItems: readonly string[]): string {

@@ -2,7 +2,7 @@
  * Recognizes the names that are exempt from the convention: those that frameworks create and those that the
  * team ignores. They are still checked for validity and collisions.
  */
-import { matchesPattern } from '../../base/wildcard.ts';
+import { matchesPattern } from '../../base/text/wildcard.ts';
 import type { NameContext, NamingConvention } from './convention.ts';
 
 const frameworkNames: readonly RegExp[] = [

@@ -2,7 +2,7 @@
  * An index that finds the names related to a topic name without a full scan: collisions, other versions,
  * other spellings and typos. `check.ts` turns them into findings.
  */
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import { versionStem } from './similarNames.ts';
 import { normalizeSpelling } from './typos.ts';
 

@@ -4,7 +4,7 @@
  * for names.
  */
 
-import { isTestPath, keptMessagesPath } from '../../base/projectPaths.ts';
+import { isTestPath, keptMessagesPath } from '../../base/files/projectPaths.ts';
 import { evaluateName, type NameVerdict } from './check.ts';
 import type {
   FindingSeverity,

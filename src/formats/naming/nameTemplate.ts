@@ -2,7 +2,7 @@
  * Parses a convention's template into its separator and one rule per segment. A rule validates and repairs
  * text, and explains violations.
  */
-import { isWithinEdits } from '../../base/isWithinEdits.ts';
+import { isWithinEdits } from '../../base/text/isWithinEdits.ts';
 import type { NamingConvention, SegmentConstraint } from './convention.ts';
 import { isEnvironment } from './environments.ts';
 import { type Sentence, sentence } from './sentence.ts';

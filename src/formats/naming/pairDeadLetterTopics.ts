@@ -2,7 +2,7 @@
  * Finds dead letters whose listener reads another spelling of their topic. Spring Kafka 3.3 changed its
  * default suffix from `.DLT` to `-dlt`, and the code does not show a name that a framework chooses.
  */
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import { isDeadLetterName, removeFailureSuffix } from './derivedTopics.ts';
 
 /** A topic with an unknown number of messages neither has messages nor is empty. */

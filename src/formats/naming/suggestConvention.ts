@@ -3,7 +3,7 @@
  * use it. Candidates are inferred from the names, and then counted with the same check as the linter uses.
  */
 
-import { isTestPath } from '../../base/projectPaths.ts';
+import { isTestPath } from '../../base/files/projectPaths.ts';
 import { getVerdict } from './check.ts';
 import { defaultConvention, type NameContext, type NamingConvention } from './convention.ts';
 import { isIgnored } from './ignored.ts';

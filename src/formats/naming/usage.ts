@@ -4,7 +4,7 @@
  * a false finding is worse than a missing one.
  */
 
-import { isConfigPath } from '../../base/projectPaths.ts';
+import { isConfigPath } from '../../base/files/projectPaths.ts';
 import type { FindingCode, NamingConvention, NamingFinding, TopicCounterpart } from './convention.ts';
 import { isIgnored } from './ignored.ts';
 import { type Sentence, sentence, toEnglish } from './sentence.ts';

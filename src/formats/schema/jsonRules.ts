@@ -3,8 +3,8 @@
  * `npm run manifest` writes to `media`. Each problem is reported at the key or value that causes it.
  */
 
-import { findSimilarName } from '../../base/findSimilarName.ts';
 import type { LocalizableText, Localizer } from '../../base/localizer.ts';
+import { findSimilarName } from '../../base/text/findSimilarName.ts';
 import { getMember, type JsonNode, type JsonRange } from './exactJson.ts';
 
 export interface JsonProblem extends JsonRange {

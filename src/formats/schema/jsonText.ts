@@ -1,5 +1,5 @@
 /** JSON helpers that Avro and JSON Schema share: parsing, path lookup and sorting by name. */
-import { lineNumberAt } from '../../base/lineIndex.ts';
+import { lineNumberAt } from '../../base/text/lineIndex.ts';
 import {
   arrayNode,
   getMember,

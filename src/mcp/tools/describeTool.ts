@@ -1,9 +1,9 @@
 /** The `describe` tool: the cluster, one topic, one group or one subject, or the check of a topic name. */
 
 import { describeScanGap } from '../../analysis/workspace/model/scanGap.ts';
-import { explainIncompleteList, type ListCompleteness } from '../../base/completeness.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
+import { explainIncompleteList, type ListCompleteness } from '../../base/kafka/completeness.ts';
 import { assessLists } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';

@@ -1,6 +1,6 @@
 /** The `deliveries` argument of `read` and `trace`. */
 
-import { explainIncompleteList } from '../../base/completeness.ts';
+import { explainIncompleteList } from '../../base/kafka/completeness.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { assessLists } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';

@@ -1,6 +1,6 @@
 /** The `read` tool: returns one page of a topic's messages. */
 
-import { isPattern } from '../../base/wildcard.ts';
+import { isPattern } from '../../base/text/wildcard.ts';
 import { explainRemoval } from '../../client/consume/findRemoval.ts';
 import { describeBlocked, planRead } from '../../client/consume/readPlan.ts';
 import { parseReadPosition } from '../../client/consume/readPosition.ts';

@@ -1,5 +1,5 @@
 /** The action that aborts a transaction and fences its producer. Its plan is the open transaction. */
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { type ActionResult, fromPartitionResults, LeaderlessError } from '../../client/actionResult.ts';
 import type { OpenTransaction } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';

@@ -1,6 +1,6 @@
 /** Joins the code of the workspace with the cluster's traffic into one graph of services and topics. */
 
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import {
   isReaderConnected,
   type TopicReaderState,

@@ -7,7 +7,7 @@ import {
 } from '../../analysis/workspace/model/assignment.ts';
 import { splitIdWords } from '../../analysis/workspace/model/idWords.ts';
 import { serviceTopics } from '../../analysis/workspace/model/topicMap.ts';
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { ClientProcess } from '../../cluster/diagnosis/connections/clientProcess.ts';
 import { isHiddenTopic } from '../../formats/naming/derivedTopics.ts';
 import { DenialIndex } from './denialIndex.ts';

@@ -1,5 +1,5 @@
 /** Finds the groups, clients, topics and state of each connector of Kafka Connect. */
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { ConnectorState } from '../../cluster/diagnosis/connect/connectState.ts';
 import { parseConnectClientId } from '../../cluster/diagnosis/connect/parseConnectClientId.ts';
 import type { Direction } from './codeIndex.ts';

@@ -1,6 +1,6 @@
 /** Finds the nodes and edges that published or traced messages have passed. */
-import { addTo } from '../../base/multimap.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import { addTo } from '../../base/collections/multimap.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 import type { GroupDelivery } from '../../cluster/diagnosis/history/messageHistory.ts';
 import type { PartitionProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';

@@ -4,7 +4,7 @@ import type { Assignment } from '../../analysis/workspace/model/assignment.ts';
 import type { WorkspaceDenial } from '../../analysis/workspace/model/denial.ts';
 import type { ServiceLocation } from '../../analysis/workspace/model/topicMap.ts';
 import type { WorkspaceService } from '../../analysis/workspace/model/workspaceModel.ts';
-import type { Completeness } from '../../base/completeness.ts';
+import type { Completeness } from '../../base/kafka/completeness.ts';
 import type { ConnectState } from '../../cluster/diagnosis/connect/connectState.ts';
 import type { MemberProcess, ObservedProcess } from '../../cluster/diagnosis/connections/clientProcess.ts';
 import type { TopicReaderState } from '../../cluster/diagnosis/history/standaloneReader.ts';

@@ -7,7 +7,7 @@ import {
   locateInService,
 } from '../../analysis/workspace/model/locateFinding.ts';
 import type { ServiceLocation } from '../../analysis/workspace/model/topicMap.ts';
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { Subject } from '../../cluster/diagnosis/rule.ts';
 import type { FlowEdge, FlowGraph, ServiceNode } from './flowGraph.ts';
 import { toTopicNodeId } from './flowIds.ts';

@@ -5,7 +5,7 @@
 
 import { getValue } from '../../analysis/workspace/model/fact.ts';
 import type { ServiceLocation } from '../../analysis/workspace/model/topicMap.ts';
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import { isDeadLetterName, removeFailureSuffix } from '../../formats/naming/derivedTopics.ts';
 import type { CodeIndex } from './codeIndex.ts';
 import type { FlowEdge, ServiceMatch } from './flowGraph.ts';

@@ -1,7 +1,7 @@
 /** Assigns each subscription to a service of the workspace, or to a node with the group's own name. */
 
-import { exampleGroup } from '../../base/eddyIds.ts';
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
+import { exampleGroup } from '../../base/kafka/eddyIds.ts';
 import { isEddyClientId, removeNestJsPostfix } from '../../cluster/diagnosis/clientFamily.ts';
 import { removeFailureSuffix } from '../../formats/naming/derivedTopics.ts';
 import type { CodeIndex, CodeService } from './codeIndex.ts';

@@ -1,6 +1,6 @@
 /** Assigns each process to a service, and splits a service in whose folder several programs run. */
 
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { ClientProcess } from '../../cluster/diagnosis/connections/clientProcess.ts';
 import type { FlowInput } from './flowInput.ts';
 import type { RecalledObservation } from './memory/recallObservations.ts';

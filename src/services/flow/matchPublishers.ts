@@ -1,6 +1,6 @@
 /** Assigns each publisher to a service of the workspace, to its group's node, or to a node of its own. */
 
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import {
   isDefaultClientId,
   isEddyClientId,

@@ -1,6 +1,6 @@
 /** Adds the dead letters of each group to the service that runs the group. */
 
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { FlowReading, GroupDeadLetters, ServiceNode } from './flowGraph.ts';
 import type { FlowInput, FlowTopic } from './flowInput.ts';
 import { findOnly } from './owner.ts';

@@ -1,5 +1,5 @@
 /** Decides which readings show the findings of the diagnosis. */
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { DerivedTopic } from '../../formats/naming/derivedTopics.ts';
 import type { FlowProblem, FlowReading } from './flowGraph.ts';
 import type { FlowFinding } from './flowInput.ts';

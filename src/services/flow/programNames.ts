@@ -1,7 +1,7 @@
 /** The names of the programs behind groups, members and publishers, so that all views agree with Flow. */
-import { BoundedMap } from '../../base/boundedMap.ts';
+import { BoundedMap } from '../../base/collections/boundedMap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import { addTo } from '../../base/multimap.ts';
 import { isEddyClientId } from '../../cluster/diagnosis/clientFamily.ts';
 import { formatMember } from '../../cluster/diagnosis/clusterState.ts';
 import type { ClientProcess } from '../../cluster/diagnosis/connections/clientProcess.ts';

@@ -1,7 +1,7 @@
 /** Collects the evidence for each candidate edge, and applies the order of evidence to it. */
 
 import type { ServiceLocation } from '../../analysis/workspace/model/topicMap.ts';
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { CodeIndex } from './codeIndex.ts';
 import { selectEdge } from './evidence.ts';
 import type { FlowEdge, ServiceNode } from './flowGraph.ts';

@@ -1,5 +1,5 @@
 /** Finds the service of the workspace that a program runs. */
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { FlowInput } from './flowInput.ts';
 import { toServicePath } from './memory/observation.ts';
 import { findOnly } from './owner.ts';

@@ -1,6 +1,6 @@
 /** Finds the names under which the flow graph shows the publisher and the groups of a message. */
 
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import { isEddyClientId } from '../../cluster/diagnosis/clientFamily.ts';
 import type { ClientProcess } from '../../cluster/diagnosis/connections/clientProcess.ts';
 import type { StandaloneReader, TopicReaderState } from '../../cluster/diagnosis/history/standaloneReader.ts';

@@ -1,6 +1,6 @@
 /** Collects the groups and clients of each service, and decides whether it is running. */
 
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { ObservedProcess } from '../../cluster/diagnosis/connections/clientProcess.ts';
 import { findIdleReason } from '../../cluster/diagnosis/progress/groupProgress.ts';
 import type { CodeIndex, CodeService } from './codeIndex.ts';

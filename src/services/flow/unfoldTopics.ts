@@ -1,5 +1,5 @@
 /** Finds the retry and dead-letter topics whose folding would hide a reader or a warning. */
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import { needsAttention } from '../../cluster/diagnosis/progress/needsAttention.ts';
 import { summarizeProgress } from '../../cluster/diagnosis/progress/summarizeProgress.ts';
 import type { DerivedTopic } from '../../formats/naming/derivedTopics.ts';

@@ -1,6 +1,6 @@
 /** Reads the arguments of `eddy lint`. */
 import { errorMessage, UsageError } from '../../base/errors.ts';
-import { parseOptions } from '../../base/parseOptions.ts';
+import { parseOptions } from '../../base/process/parseOptions.ts';
 import { describeInvalidService } from '../../formats/naming/serviceNames.ts';
 
 const formats = ['text', 'json', 'sarif', 'asyncapi', 'mermaid'] as const;

@@ -1,9 +1,9 @@
 /** Finds and loads the `.eddy/naming.json` that applies to a folder. */
 import { readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { decodeText } from '../../base/decodeText.ts';
-import { lineNumberAt } from '../../base/lineIndex.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
+import { decodeText } from '../../base/text/decodeText.ts';
+import { lineNumberAt } from '../../base/text/lineIndex.ts';
 import { defaultConvention } from '../../formats/naming/convention.ts';
 import type { LintConfig } from '../../formats/naming/nameLinter.ts';
 import {

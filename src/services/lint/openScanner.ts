@@ -1,7 +1,7 @@
 /** Opens the linter's thread for the command line and the MCP server, which share one disk cache. */
 import { join } from 'node:path';
 import type { LintSetup } from '../../analysis/workspace/control.ts';
-import { getUserCacheFolder } from '../../base/userCacheFolder.ts';
+import { getUserCacheFolder } from '../../base/files/userCacheFolder.ts';
 import { LintThread } from '../threads/lintThread.ts';
 
 interface ScannerOptions extends Pick<LintSetup, 'ownsProcess'> {

@@ -4,7 +4,7 @@
  */
 import type { TopicPayloads } from '../../analysis/workspace/control.ts';
 import { WorkspaceIndex } from '../../analysis/workspace/workspaceIndex.ts';
-import { ProgressLine } from '../../base/progressLine.ts';
+import { ProgressLine } from '../../base/process/progressLine.ts';
 import { type CheckedFolder, type FolderLintOptions, lintFolder, runLintCommand } from './command.ts';
 import { formatFileProgress } from './formatFileProgress.ts';
 import { openScanner } from './openScanner.ts';

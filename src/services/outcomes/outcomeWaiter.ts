@@ -1,7 +1,8 @@
 /** Waits for the outcomes of one send. It polls the groups for `SendTracker`, as the dashboard does. */
-import type { Completeness } from '../../base/completeness.ts';
+
+import { pollUntil } from '../../base/async/retry.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
-import { pollUntil } from '../../base/retry.ts';
+import type { Completeness } from '../../base/kafka/completeness.ts';
 import { assessLists, isDeniedGroup } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';

@@ -3,8 +3,8 @@
  * that it polls anyway. Deliveries come from the cluster's history.
  */
 
+import { pause } from '../../base/async/retry.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { pause } from '../../base/retry.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import { readsTopic } from '../../client/groups/groupsOfTopic.ts';

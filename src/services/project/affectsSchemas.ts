@@ -1,6 +1,6 @@
 /** Decides whether a changed file or folder can change the schemas of a cluster file. */
 import { basename, extname, resolve } from 'node:path';
-import { containsPath } from '../../base/containsPath.ts';
+import { containsPath } from '../../base/files/containsPath.ts';
 import type { LoadedClusterFile } from './loadClusterFile.ts';
 import { expandEntry } from './subjectEntry.ts';
 

@@ -5,9 +5,9 @@
 
 import { join } from 'node:path';
 import { errorCode } from '../../base/errors.ts';
-import { makeDirectory } from '../../base/makeDirectory.ts';
-import { replaceFile } from '../../base/replaceFile.ts';
-import { readFile } from '../../base/retryingFs.ts';
+import { makeDirectory } from '../../base/files/makeDirectory.ts';
+import { replaceFile } from '../../base/files/replaceFile.ts';
+import { readFile } from '../../base/files/retryingFs.ts';
 import type { ClusterFile } from './clusterFile.ts';
 
 const fileName = '.applied.json';

@@ -3,9 +3,9 @@
  * config can delete messages. A second plan for the same file has no changes.
  */
 
+import { mapConcurrently } from '../../base/async/mapConcurrently.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { mapConcurrently } from '../../base/mapConcurrently.ts';
 import { requireDone } from '../../client/actionResult.ts';
 import { getRegistrationStatus } from '../../client/schemas/registrationStatus.ts';
 import { resolveSource, VersionRegistrar } from '../../client/schemas/versionRegistrar.ts';

@@ -1,6 +1,6 @@
 /** Reads the schema versions of a cluster file, and sorts them into the order of their registration. */
 import { resolve } from 'node:path';
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { readSchemaFile } from '../../client/schemas/schemaFile.ts';
 import { inheritContext } from '../../client/schemas/subjectContext.ts';

@@ -1,7 +1,7 @@
 /** Turns the selected versions of each subject into the `schemas` of a cluster file, and their new files. */
 import { join } from 'node:path';
-import { listFolder } from '../../base/listFiles.ts';
-import { portableFileName } from '../../base/portableFileName.ts';
+import { listFolder } from '../../base/files/listFiles.ts';
+import { portableFileName } from '../../base/files/portableFileName.ts';
 import { hasContent } from '../../client/schemas/versionMetadata.ts';
 import { type LinkedVersion, resolveSource } from '../../client/schemas/versionRegistrar.ts';
 import type { SchemaKinds } from '../../formats/schema/kinds.ts';

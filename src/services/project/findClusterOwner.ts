@@ -1,6 +1,6 @@
 /** Decides whether a running cluster belongs to a project, for the editor, the command line and MCP. */
 import { realpath } from 'node:fs/promises';
-import { isInOtherCheckout } from '../../base/otherCheckouts.ts';
+import { isInOtherCheckout } from '../../base/files/otherCheckouts.ts';
 import { findClusterFile, getProjectRoot } from './loadClusterFile.ts';
 
 /** `folder` is the real path of the project that runs the cluster. It is unknown without a cluster file. */

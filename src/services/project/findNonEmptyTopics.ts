@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { errorCode } from '../../base/errors.ts';
-import { readdir, stat } from '../../base/retryingFs.ts';
+import { readdir, stat } from '../../base/files/retryingFs.ts';
 
 /** These logs have their own cleanup rules, which always retain the current state. */
 const internalTopics = new Set([

@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { lockFileName } from '../../base/lockHolder.ts';
+import { lockFileName } from '../../base/storedData/lockHolder.ts';
 import type { ServerOptions } from '../../cluster/server/control.ts';
 import { findDeletingBrokerConfigs } from '../admin/deletingConfigs.ts';
 import { readAppliedFile, writeAppliedFile } from './appliedFile.ts';

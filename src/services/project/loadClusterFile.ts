@@ -2,7 +2,7 @@
 
 import { stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { containsPath } from '../../base/containsPath.ts';
+import { containsPath } from '../../base/files/containsPath.ts';
 import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
 import { isInsideRoot } from '../../client/schemas/schemaFile.ts';
 import type { JsonString } from '../../formats/schema/exactJson.ts';

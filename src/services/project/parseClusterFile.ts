@@ -1,7 +1,7 @@
 /** Parses and validates the text of `.eddy/cluster.json`, without reading any file. */
 
-import { LineIndex } from '../../base/lineIndex.ts';
 import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
+import { LineIndex } from '../../base/text/lineIndex.ts';
 import {
   getMember,
   type JsonNode,

@@ -1,7 +1,7 @@
 /** Compares the schemas and the compatibility levels of a cluster file with those of a registry. */
 import { errorMessage } from '../../base/errors.ts';
-import { lineNumberAt } from '../../base/lineIndex.ts';
 import type { Localizer } from '../../base/localizer.ts';
+import { lineNumberAt } from '../../base/text/lineIndex.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { resolveSource, VersionRegistrar } from '../../client/schemas/versionRegistrar.ts';
 import { SchemaError } from '../../formats/schema/schema.ts';

@@ -1,6 +1,6 @@
 /** Reads the subjects of a registry that a cluster file must list, with the versions that they refer to. */
-import { mapConcurrently } from '../../base/mapConcurrently.ts';
-import { addTo } from '../../base/multimap.ts';
+import { mapConcurrently } from '../../base/async/mapConcurrently.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import { findOlderVersion } from '../../client/schemas/findOlderVersion.ts';
 import { findReferenced, type VersionFinder } from '../../client/schemas/loadReferences.ts';
 import type { RegistryAdmin, SubjectVersion } from '../../client/schemas/registryService.ts';

@@ -1,5 +1,5 @@
 /** Reads the ports from an invalid cluster file, for the commands that need nothing else from it. */
-import { findSimilarName } from '../../base/findSimilarName.ts';
+import { findSimilarName } from '../../base/text/findSimilarName.ts';
 import { parseJsonWithComments } from '../../formats/schema/exactJson.ts';
 import type { ClusterFile } from './clusterFile.ts';
 import { getRegistryPort } from './mergeServerOptions.ts';

@@ -1,7 +1,7 @@
 /** The file in a data directory that contains the ID of the cluster whose seed files have run. */
 import { join } from 'node:path';
 import { errorCode } from '../../base/errors.ts';
-import { readFile, writeFile } from '../../base/retryingFs.ts';
+import { readFile, writeFile } from '../../base/files/retryingFs.ts';
 
 const fileName = '.seeded';
 

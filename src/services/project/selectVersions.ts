@@ -1,7 +1,7 @@
 /** Selects the versions and the level that a cluster file lists for each subject, after a save or a merge. */
 
-import { formatLimitedList } from '../../base/formatLimitedList.ts';
-import { addTo } from '../../base/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
+import { formatLimitedList } from '../../base/text/formatLimitedList.ts';
 import { apicurioPath, type RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { inheritContext } from '../../client/schemas/subjectContext.ts';
 import { hasContent } from '../../client/schemas/versionMetadata.ts';

@@ -6,8 +6,8 @@
 
 import type { TypeIdCheck } from '../../analysis/workspace/control.ts';
 import type { WorkspaceModel } from '../../analysis/workspace/model/workspaceModel.ts';
-import { BoundedMap } from '../../base/boundedMap.ts';
-import { monotonicNow } from '../../base/clock.ts';
+import { BoundedMap } from '../../base/collections/boundedMap.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { FindingsReader, type FindingsReport } from '../../client/diagnosis/findingsReader.ts';
 import type { KnownState } from '../../client/diagnosis/knownState.ts';

@@ -1,6 +1,6 @@
 /** Keeps the `metadata.name` of a topic resource valid. Kubernetes allows fewer characters than Kafka. */
-import { LineIndex } from '../../base/lineIndex.ts';
-import { toKubernetesName } from '../../base/toKubernetesName.ts';
+import { LineIndex } from '../../base/text/lineIndex.ts';
+import { toKubernetesName } from '../../base/text/toKubernetesName.ts';
 import type { NameMatch } from './findNameMatches.ts';
 import { type RenameEdit, type RenameText, readSurroundings, type TextReplacement } from './renamePlan.ts';
 

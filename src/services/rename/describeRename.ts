@@ -1,6 +1,6 @@
 /** The texts that explain the doubts and warnings of a rename. They quote no line of a file. */
 import type { Localizer } from '../../base/localizer.ts';
-import { quoteArgument } from '../../base/quoteArgument.ts';
+import { quoteArgument } from '../../base/process/quoteArgument.ts';
 import { validateTopicName } from '../../formats/naming/validity.ts';
 import type { EditGroup } from './rankDoubtfulEdits.ts';
 import type { OtherEnd, RenameDoubt, Renames, RenameWarning } from './renamePlan.ts';

@@ -2,8 +2,9 @@
  * Finds the names that code or settings build from parts. A rename can miss such a name, or change it by
  * accident: `TOPIC + "-audit"` changes with `TOPIC`, but another service's `"orders-audit"` does not.
  */
-import { LineIndex } from '../../base/lineIndex.ts';
-import { isConfigPath } from '../../base/projectPaths.ts';
+
+import { isConfigPath } from '../../base/files/projectPaths.ts';
+import { LineIndex } from '../../base/text/lineIndex.ts';
 import { createNamePattern, type NameMatch } from './findNameMatches.ts';
 import {
   type RenameInput,

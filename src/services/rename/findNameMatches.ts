@@ -1,6 +1,7 @@
 /** Finds the old names in the text of files, and compares each match with the linter's results. */
-import { LineIndex } from '../../base/lineIndex.ts';
-import { keptMessagesPath } from '../../base/projectPaths.ts';
+
+import { keptMessagesPath } from '../../base/files/projectPaths.ts';
+import { LineIndex } from '../../base/text/lineIndex.ts';
 import { indexKeptTopics } from '../../formats/messages/shape/keptMessage.ts';
 import { findConfigList } from '../../formats/naming/configList.ts';
 import { removeFailureSuffix } from '../../formats/naming/derivedTopics.ts';

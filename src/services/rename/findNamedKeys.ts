@@ -3,9 +3,10 @@
  * them by that name, as in `handlers[topic]` or `Channel.valueOf(topic)`. An enum constant can also be in
  * upper case. They are never edited, because the new name is rarely a valid identifier.
  */
-import { LineIndex } from '../../base/lineIndex.ts';
-import { partitionPoint } from '../../base/partitionPoint.ts';
-import { isTestPath } from '../../base/projectPaths.ts';
+
+import { partitionPoint } from '../../base/collections/partitionPoint.ts';
+import { isTestPath } from '../../base/files/projectPaths.ts';
+import { LineIndex } from '../../base/text/lineIndex.ts';
 import type { NameMatch } from './findNameMatches.ts';
 import type { RenameInput, Renames, RenameText, RenameWarning } from './renamePlan.ts';
 import { indexTextRegions } from './textRegions.ts';

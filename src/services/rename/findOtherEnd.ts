@@ -1,5 +1,5 @@
 /** Finds the evidence that a publisher or a reader of a topic is in another repository. */
-import { isTestPath } from '../../base/projectPaths.ts';
+import { isTestPath } from '../../base/files/projectPaths.ts';
 import type { NameMatch } from './findNameMatches.ts';
 import { findPipelineRoles } from './findPipelineRoles.ts';
 import type { OtherEnd, RenameInput } from './renamePlan.ts';

@@ -1,5 +1,5 @@
 /** Decides which places a rename changes, and which places the user must check. It reads no files. */
-import { isTestPath } from '../../base/projectPaths.ts';
+import { isTestPath } from '../../base/files/projectPaths.ts';
 import { mayHideNames } from '../../formats/naming/baseline.ts';
 import { listRenames } from '../../formats/naming/listRenames.ts';
 import { mayBeOnlyUse } from '../../formats/naming/nameHint.ts';

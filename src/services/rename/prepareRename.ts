@@ -1,6 +1,6 @@
 /** Reads the files that the plan of a rename needs, and returns the plan. */
 import { join } from 'node:path';
-import { readSmallFile } from '../../base/readSmallFile.ts';
+import { readSmallFile } from '../../base/files/readSmallFile.ts';
 import { listSearchTerms, planRename } from './planRename.ts';
 import {
   type OutsideClient,

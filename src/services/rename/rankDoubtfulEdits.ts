@@ -1,6 +1,6 @@
 /** Orders the doubtful places of a rename, so that the likely uses of a topic are first. */
-import { addTo } from '../../base/multimap.ts';
-import { isTestPath } from '../../base/projectPaths.ts';
+import { addTo } from '../../base/collections/multimap.ts';
+import { isTestPath } from '../../base/files/projectPaths.ts';
 import { type DoubtfulEdit, type RenameText, readSurroundings } from './renamePlan.ts';
 
 /** One place, or all comments and prose of one file. */

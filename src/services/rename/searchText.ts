@@ -6,10 +6,10 @@ import { closeSync, fstatSync, openSync, readFileSync, readSync, realpathSync, s
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type SkippedFile, walkFiles } from '../../analysis/workspace/files/walk.ts';
-import { containsPath } from '../../base/containsPath.ts';
-import { type DecodedText, decodeText, getFallbackEncoding } from '../../base/decodeText.ts';
+import { forEachInSlices } from '../../base/async/slices.ts';
 import { errorCode } from '../../base/errors.ts';
-import { forEachInSlices } from '../../base/slices.ts';
+import { containsPath } from '../../base/files/containsPath.ts';
+import { type DecodedText, decodeText, getFallbackEncoding } from '../../base/text/decodeText.ts';
 
 interface FolderPath {
   readonly root: string;

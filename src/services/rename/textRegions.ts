@@ -1,5 +1,5 @@
 /** Distinguishes the code of a file from its strings and comments, without parsing it. */
-import { partitionPoint } from '../../base/partitionPoint.ts';
+import { partitionPoint } from '../../base/collections/partitionPoint.ts';
 import type { RenameText } from './renamePlan.ts';
 
 /** `data` is a string, a setting, or text whose syntax is unknown. */

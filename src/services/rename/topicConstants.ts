@@ -2,7 +2,7 @@
  * Finds the constant that holds a topic name, and a use of it that is not a topic. This compares text and
  * does not resolve symbols, so a result is only a reason for a review.
  */
-import { isTestPath } from '../../base/projectPaths.ts';
+import { isTestPath } from '../../base/files/projectPaths.ts';
 import { joinWords } from '../../formats/naming/words.ts';
 import { type RenameEdit, type RenamePlace, type RenameText, toPlaceKey } from './renamePlan.ts';
 

@@ -13,10 +13,10 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { decodeText, encodeText, getFallbackEncoding } from '../../base/decodeText.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import { errorMessage } from '../../base/errors.ts';
-import { addTo } from '../../base/multimap.ts';
-import { retryWhileBusySync } from '../../base/retryWhileBusy.ts';
+import { retryWhileBusySync } from '../../base/files/retryWhileBusy.ts';
+import { decodeText, encodeText, getFallbackEncoding } from '../../base/text/decodeText.ts';
 import { listReplacements, type RenameEdit, type RenameText, type TextReplacement } from './renamePlan.ts';
 
 interface FileChange {

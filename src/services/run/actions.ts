@@ -1,5 +1,5 @@
 /** Lists the actions of a run: the blocks and steps of a file, in order. */
-import { LineIndex } from '../../base/lineIndex.ts';
+import { LineIndex } from '../../base/text/lineIndex.ts';
 import { hasExpectation, isExpectation } from '../../formats/kafkaFile/expectation.ts';
 import { pragmasAbove } from '../../formats/kafkaFile/outerPragmas.ts';
 import {

@@ -1,7 +1,7 @@
 /** Describes a topic that a publish has created, because its name may be misspelt. */
 
-import { findSimilarName } from '../../base/findSimilarName.ts';
 import type { Localizer } from '../../base/localizer.ts';
+import { findSimilarName } from '../../base/text/findSimilarName.ts';
 
 /**
  * Returns undefined if the topic existed, or if no other name is similar. Tests often create their topics by

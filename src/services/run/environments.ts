@@ -5,8 +5,8 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { LineIndex } from '../../base/lineIndex.ts';
 import type { Localizer } from '../../base/localizer.ts';
+import { LineIndex } from '../../base/text/lineIndex.ts';
 import { isVariableName } from '../../formats/kafkaFile/variables/reference.ts';
 import { type JsonMember, type JsonNode, parseJsonWithComments } from '../../formats/schema/exactJson.ts';
 import { problemAt } from '../../formats/schema/jsonRules.ts';

@@ -2,7 +2,7 @@
  * Applies the fault steps of a run to the brokers of the embedded cluster, and reverts them when the run
  * ends.
  */
-import { pollUntil } from '../../base/retry.ts';
+import { pollUntil } from '../../base/async/retry.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { ClusterInfo } from '../../client/model.ts';
 import type { NodeRequest, NodeStatus } from '../../cluster/server/control.ts';

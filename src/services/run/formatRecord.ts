@@ -1,7 +1,7 @@
 /** Formats a consumed record as a few readable lines. */
 
 import type { Localizer } from '../../base/localizer.ts';
-import { toPreciseText } from '../../base/timeText.ts';
+import { toPreciseText } from '../../base/time/timeText.ts';
 import type { RecordDecoder } from '../../client/formats/recordDecoder.ts';
 import { type DataFormat, decodeWithFormat, plainText } from '../../formats/kafkaFile/formats.ts';
 import type { KafkaFileProblem } from '../../formats/kafkaFile/syntax.ts';

@@ -3,7 +3,7 @@
  * the debugger.
  */
 import type { Localizer } from '../../base/localizer.ts';
-import { escapeUnprintable } from '../../base/textWidth.ts';
+import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import type { BlockResult } from '../../formats/kafkaFile/variables/scope.ts';
 import { decodeUtf8, isReadableText } from '../../formats/messages/bytes.ts';
 import { type DecodedPayload, decodedText } from '../../formats/messages/decoded.ts';

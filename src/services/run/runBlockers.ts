@@ -2,7 +2,7 @@
  * Finds the problems that prevent a file from running, before anything is sent. A warning also prevents the
  * run if part of the file would otherwise be skipped.
  */
-import { LineIndex } from '../../base/lineIndex.ts';
+import { LineIndex } from '../../base/text/lineIndex.ts';
 import { isExpectation } from '../../formats/kafkaFile/expectation.ts';
 import { findFileProblems } from '../../formats/kafkaFile/findProblems.ts';
 import { readStep } from '../../formats/kafkaFile/steps.ts';

@@ -1,7 +1,7 @@
 /** Describes the changes of a block that its author may not intend on a cluster that other people use. */
 import { errorMessage } from '../../base/errors.ts';
-import { findSimilarName } from '../../base/findSimilarName.ts';
 import type { Localizer } from '../../base/localizer.ts';
+import { findSimilarName } from '../../base/text/findSimilarName.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { fetchTopicLimits } from '../../client/produce/stages/topicLimits.ts';
 

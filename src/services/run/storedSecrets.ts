@@ -1,5 +1,5 @@
 /** The values of secret variables. A secret is stored separately for each environments file and cluster. */
-import type { SecretStorage } from '../../base/stateStorage.ts';
+import type { SecretStorage } from '../../base/storedData/stateStorage.ts';
 import type { KafkaFile, PositionedBlock } from '../../formats/kafkaFile/syntax.ts';
 import { createBlockScope } from '../../formats/kafkaFile/variables/scope.ts';
 import { referencedSecrets } from '../../formats/kafkaFile/variables/secrets.ts';

@@ -1,7 +1,7 @@
 /** Reads a text file that a `.kafka` file depends on. It must be Unicode. */
 import { readFile, stat } from 'node:fs/promises';
-import { decodeValidText } from '../../base/decodeText.ts';
 import type { Localizer } from '../../base/localizer.ts';
+import { decodeValidText } from '../../base/text/decodeText.ts';
 import { isInsideRoot } from '../../client/schemas/schemaFile.ts';
 
 const maxMegabytes = 20;

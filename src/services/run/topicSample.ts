@@ -7,7 +7,7 @@ import { randomInt } from 'node:crypto';
 import { basename, relative, resolve, sep } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { quoteArgument } from '../../base/quoteArgument.ts';
+import { quoteArgument } from '../../base/process/quoteArgument.ts';
 import type { PayloadEncoders } from '../../client/produce/encoding/payloadEncoders.ts';
 import { type EncodedTopic, loadTopicEncoders } from '../../client/produce/encoding/topicEncoders.ts';
 import { type EncoderContext, loadEncoder } from '../../client/schemas/encoder.ts';

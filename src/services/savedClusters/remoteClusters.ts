@@ -4,9 +4,9 @@
  */
 
 import { hostname } from 'node:os';
-import { Emitter } from '../../base/emitter.ts';
+import { Emitter } from '../../base/async/emitter.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import type { SecretStorage, StateStorage } from '../../base/stateStorage.ts';
+import type { SecretStorage, StateStorage } from '../../base/storedData/stateStorage.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import {
   buildClusterProfile,

@@ -1,5 +1,5 @@
 /** Waits until a consumer group receives new messages, and optionally until it has committed all of them. */
-import { pollUntil } from '../../base/retry.ts';
+import { pollUntil } from '../../base/async/retry.ts';
 import type { GroupCondition } from '../../cluster/server/control.ts';
 
 const defaultTimeoutMs = 30_000;

@@ -1,6 +1,6 @@
 /** Creates a dashboard session from a host, a cluster and a project. The editor and `eddy ui` both use it. */
 
-import { every } from '../../base/every.ts';
+import { every } from '../../base/async/every.ts';
 import { describeFault } from '../../services/clusters/embedded/faultChoices.ts';
 import { localizeProblem } from '../../services/run/formatRecord.ts';
 import { createActions } from './createActions.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { WorkspaceModel } from '../../analysis/workspace/model/workspaceModel.ts';
-import type { Disposable } from '../../base/disposable.ts';
+import type { Disposable } from '../../base/async/disposable.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { StartPracticeConsumer } from '../../client/consume/practiceConsumer.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';

@@ -1,5 +1,5 @@
 /** Polls a dashboard session while its page is visible. */
-import type { Disposable } from '../../base/disposable.ts';
+import type { Disposable } from '../../base/async/disposable.ts';
 import type { DashboardClusterAccess } from './dashboardInputs.ts';
 import type { DashboardSession } from './dashboardSession.ts';
 

@@ -4,7 +4,7 @@
  * not contain the request schemas.
  */
 
-import type { ListCompleteness } from '../../base/completeness.ts';
+import type { ListCompleteness } from '../../base/kafka/completeness.ts';
 import type { ClusterUpdate } from './cluster/clusterProtocol.ts';
 import type { ClusterRequest } from './cluster/clusterRequests.ts';
 import type { ComparisonRequest, ComparisonUpdate } from './comparison/comparisonProtocol.ts';

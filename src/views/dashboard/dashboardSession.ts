@@ -4,8 +4,8 @@
  * continue after the editor's panel is closed. `createDashboardSession.ts` provides its dependencies.
  */
 
-import type { Disposable } from '../../base/disposable.ts';
-import { findTimeZone, setPageTimeZone } from '../../base/pageTimeZone.ts';
+import type { Disposable } from '../../base/async/disposable.ts';
+import { findTimeZone, setPageTimeZone } from '../../base/time/pageTimeZone.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
 import { isLoginFailure, toKafkaError } from '../../client/errors.ts';
 import type { ClusterInfo } from '../../client/model.ts';

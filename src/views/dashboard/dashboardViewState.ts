@@ -3,7 +3,7 @@
  * up to date.
  */
 
-import { Emitter } from '../../base/emitter.ts';
+import { Emitter } from '../../base/async/emitter.ts';
 import type { DashboardViewId } from './dashboardProtocol.ts';
 
 export class DashboardViewState {

@@ -1,5 +1,5 @@
 /** Reports the conditions of an Eddy cluster that affect every view, for the header of the dashboard. */
-import type { LimitStatus } from '../../base/limitStatus.ts';
+import type { LimitStatus } from '../../base/kafka/limitStatus.ts';
 import type { Fault, NodeStatus } from '../../cluster/server/control.ts';
 import type { NodeControl, ServiceStatus } from '../../services/clusters/embedded/clusterControl.ts';
 import type { DashboardFrame, ViewSession } from './viewSession.ts';

@@ -3,10 +3,10 @@
  * buttons. It does not depend on VS Code.
  */
 
-import type { Disposable } from '../../base/disposable.ts';
-import { Emitter } from '../../base/emitter.ts';
-import type { UntypedStorage } from '../../base/stateStorage.ts';
-import { TaskQueue } from '../../base/taskQueue.ts';
+import type { Disposable } from '../../base/async/disposable.ts';
+import { Emitter } from '../../base/async/emitter.ts';
+import { TaskQueue } from '../../base/async/taskQueue.ts';
+import type { UntypedStorage } from '../../base/storedData/stateStorage.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import { isEddyClientId } from '../../cluster/diagnosis/clientFamily.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';

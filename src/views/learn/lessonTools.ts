@@ -3,9 +3,9 @@
  * operations use VS Code commands.
  */
 
-import { monotonicNow } from '../../base/clock.ts';
-import { isPracticeClientId } from '../../base/practiceClientId.ts';
-import { retry } from '../../base/retry.ts';
+import { retry } from '../../base/async/retry.ts';
+import { isPracticeClientId } from '../../base/kafka/practiceClientId.ts';
+import { monotonicNow } from '../../base/time/clock.ts';
 import { requireDone } from '../../client/actionResult.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { toKafkaError } from '../../client/errors.ts';

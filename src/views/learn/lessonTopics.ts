@@ -1,7 +1,7 @@
 /** Remembers the topics of the lessons by ID, and deletes none with the user's data without a question. */
 
 import type { Localizer } from '../../base/localizer.ts';
-import type { UntypedStorage } from '../../base/stateStorage.ts';
+import type { UntypedStorage } from '../../base/storedData/stateStorage.ts';
 import { requireDone } from '../../client/actionResult.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { TopicInfo } from '../../client/model.ts';

@@ -1,5 +1,5 @@
 /** Pure queries over cluster snapshots: the offsets, members and leaders of the lesson topic and group. */
-import { sum } from '../../base/sum.ts';
+import { sum } from '../../base/collections/sum.ts';
 import type { GroupDetail, GroupMember, PartitionInfo } from '../../client/model.ts';
 import type { ClusterEvent, NodeRequest } from '../../cluster/server/control.ts';
 import type { ConsumerProgress } from '../dashboard/groups/practicePool.ts';

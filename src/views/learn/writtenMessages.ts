@@ -1,5 +1,5 @@
 /** Collects the new messages in the lesson topic, from any producer. */
-import { truncateToWidth } from '../../base/textWidth.ts';
+import { truncateToWidth } from '../../base/text/textWidth.ts';
 import type { ClusterService, Reading } from '../../client/clusterService.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
 import { learnTopic, type WrittenMessage } from './lesson.ts';

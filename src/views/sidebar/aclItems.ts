@@ -1,7 +1,7 @@
 /** Builds the ACL rows: one for each resource, with the allowed and denied principals below it. */
 
+import { addTo } from '../../base/collections/multimap.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { addTo } from '../../base/multimap.ts';
 import type { AclResource, AclRule } from '../../client/adminService.ts';
 import { KafkaError } from '../../client/errors.ts';
 import { commaList, joinLabels } from './labels.ts';

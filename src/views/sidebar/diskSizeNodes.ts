@@ -1,6 +1,7 @@
 /** The row with the size of a cluster on disk. The cluster's own row has only room for its address. */
-import { formatSize } from '../../base/formatSize.ts';
+
 import type { Localizer } from '../../base/localizer.ts';
+import { formatSize } from '../../base/text/formatSize.ts';
 import type { MemoryStatus } from '../../cluster/server/control.ts';
 import { formatMemoryUsage } from '../../services/clusters/embedded/describeUsage.ts';
 import { joinLabels } from './labels.ts';

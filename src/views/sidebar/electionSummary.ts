@@ -1,7 +1,7 @@
 /** Summarizes the result of a preferred leader election. */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import type { PartitionFailure, PartitionResults } from '../../client/adminService.ts';
 import { formatPartition } from '../../cluster/diagnosis/clusterState.ts';
 import { commaList } from './labels.ts';

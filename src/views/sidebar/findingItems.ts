@@ -1,7 +1,7 @@
 /** Builds the Problems row of a cluster, and marks the group and topic rows that its findings concern. */
 
+import { addTo } from '../../base/collections/multimap.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { addTo } from '../../base/multimap.ts';
 import { describeConnectGap } from '../../client/diagnosis/connect/connectGap.ts';
 import type { DisplayedFinding } from '../../services/clusters/live/displayedFinding.ts';
 import type { FindingsState } from '../../services/clusters/live/liveFindings.ts';

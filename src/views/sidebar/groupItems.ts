@@ -1,7 +1,7 @@
 /** Builds the consumer group rows, with their members, assigned partitions and lag. */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { shortenNames } from '../../base/shortenNames.ts';
+import { shortenNames } from '../../base/text/shortenNames.ts';
 import { listUnsubscribedTopics, narrowProgress } from '../../client/groups/groupsOfTopic.ts';
 import { getMemberName } from '../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../../client/model.ts';

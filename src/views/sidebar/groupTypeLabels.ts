@@ -4,8 +4,8 @@
  */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { isPracticeClientId } from '../../base/practiceClientId.ts';
-import type { TopicPartition } from '../../base/topicPartition.ts';
+import { isPracticeClientId } from '../../base/kafka/practiceClientId.ts';
+import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { isRemovable } from '../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition, StreamsTasks } from '../../client/model.ts';
 import { commaList, joinLabels } from './labels.ts';

@@ -3,8 +3,8 @@
  * because VS Code closes the tooltip and the context menu of a row whenever the row changes.
  */
 
-import { roundedAgeText } from '../../base/duration.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { roundedAgeText } from '../../base/time/duration.ts';
 import type { PartialProgress } from '../../client/groups/groupsOfTopic.ts';
 import type { GroupPartition } from '../../client/model.ts';
 import { formatPartition } from '../../cluster/diagnosis/clusterState.ts';

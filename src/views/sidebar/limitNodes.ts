@@ -1,6 +1,6 @@
 /** Shows the effects of an Eddy cluster's limit: slowed or rejected writes, and groups that lost messages. */
 
-import type { LimitStatus } from '../../base/limitStatus.ts';
+import type { LimitStatus } from '../../base/kafka/limitStatus.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { describeLosses, listLimitNotices } from '../../cluster/diagnosis/describeLimitStatus.ts';
 import { joinLabels } from './labels.ts';

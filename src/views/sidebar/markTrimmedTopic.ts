@@ -1,6 +1,6 @@
 /** Marks the row of a topic whose oldest messages were deleted by a limit of the local cluster. */
 
-import type { LimitStatus } from '../../base/limitStatus.ts';
+import type { LimitStatus } from '../../base/kafka/limitStatus.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { describeTrimmedTopic } from '../../services/clusters/embedded/describeUsage.ts';
 import { joinLabels } from './labels.ts';

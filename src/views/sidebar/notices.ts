@@ -1,7 +1,7 @@
 /** Helpers for status rows, such as loading and error messages, and for rows with outdated data. */
 
-import { explainIncompleteList, type ListKind } from '../../base/completeness.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { explainIncompleteList, type ListKind } from '../../base/kafka/completeness.ts';
 import { assessLists } from '../../client/assessLists.ts';
 import { isLoginFailure, type KafkaErrorFields } from '../../client/errors.ts';
 import type { NodeStatus } from '../../cluster/server/control.ts';

@@ -1,8 +1,8 @@
 /** Builds the schema registry rows: subjects, their versions, and the references of each version. */
 
-import { describePortDenial, type PortDenial } from '../../base/describePortDenial.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { addTo } from '../../base/multimap.ts';
+import { describePortDenial, type PortDenial } from '../../base/process/describePortDenial.ts';
 import type { SubjectReference } from '../../client/schemas/registryService.ts';
 import { topicForSubject } from '../../client/schemas/schemaNames.ts';
 import { schemaKindNames } from '../../formats/schema/schema.ts';

@@ -1,5 +1,5 @@
 /** Fits the names of sibling rows into the side bar. VS Code would cut their end, where they differ. */
-import { shortenNames } from '../../base/shortenNames.ts';
+import { shortenNames } from '../../base/text/shortenNames.ts';
 import { type TreeNode, withView } from './tree.ts';
 import type { TopicLayout } from './viewOptions.ts';
 

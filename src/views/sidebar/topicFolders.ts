@@ -3,8 +3,8 @@
  * whose only child is another folder shares its row, as in VS Code's file explorer.
  */
 
+import { addTo } from '../../base/collections/multimap.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { addTo } from '../../base/multimap.ts';
 import { findDerivedTopics, isHiddenTopic, removeFailureSuffix } from '../../formats/naming/derivedTopics.ts';
 import { joinLabels } from './labels.ts';
 import { shortenRows, withShortLabel } from './shortenRows.ts';

@@ -4,8 +4,8 @@
  */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import type { LimitStatus } from '../../base/limitStatus.ts';
-import { partitionKey, toPartitionKey } from '../../base/topicPartition.ts';
+import type { LimitStatus } from '../../base/kafka/limitStatus.ts';
+import { partitionKey, toPartitionKey } from '../../base/kafka/topicPartition.ts';
 import type { PartitionReassignmentInfo } from '../../client/adminService.ts';
 import { type GroupOfTopic, groupsByTopic } from '../../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionInfo, TopicInfo } from '../../client/model.ts';

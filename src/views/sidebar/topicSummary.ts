@@ -1,7 +1,7 @@
 /** Summarizes a topic's size and consumer groups in one line, for topics that appear in source files. */
 
-import type { Completeness } from '../../base/completeness.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import type { Completeness } from '../../base/kafka/completeness.ts';
 import { assessLists, isDeniedGroup } from '../../client/assessLists.ts';
 import { type GroupOfTopic, groupsByTopic } from '../../client/groups/groupsOfTopic.ts';
 import type { TopicInfo } from '../../client/model.ts';

@@ -1,7 +1,7 @@
 /** Row texts for topics in which an open transaction blocks consumers. */
 
-import { roundedAgeText } from '../../base/duration.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { roundedAgeText } from '../../base/time/duration.ts';
 import type { BlockedPartition } from '../../services/clusters/live/openTransactions.ts';
 
 export function transactionWaitText(

@@ -5,7 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readSmallFile } from '../../../src/base/readSmallFile.ts';
+import { readSmallFile } from '../../../src/base/files/readSmallFile.ts';
 import { readClientConfig } from '../../../src/cli/common/clientConfig.ts';
 import { readAwsProfiles } from '../../../src/client/auth/awsProfiles.ts';
 import { planPortMoves } from '../../../src/services/clusters/embedded/planPortMoves.ts';

@@ -7,7 +7,7 @@ import { noChoices } from '../../../src/client/schemas/topicChoices.ts';
 import { parseKafkaFile } from '../../../src/formats/kafkaFile/parse.ts';
 import { runFile } from '../../../src/services/run/runFile.ts';
 import { createRunVariables } from '../../../src/services/run/variables.ts';
-import { useTimeZone } from '../../unit/base/useTimeZone.ts';
+import { useTimeZone } from '../../unit/base/time/useTimeZone.ts';
 import { countingFunctions } from '../../unit/formats/kafkaFile/countingFunctions.ts';
 import { useFolderFixture } from '../cli/ui/folderFixture.ts';
 

@@ -1,7 +1,7 @@
 /** Checks that Eddy's client reports which permission a user is missing, and on which resource. */
 import assert from 'node:assert/strict';
+import type { TopicPartition } from '../../../src/base/kafka/topicPartition.ts';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
-import type { TopicPartition } from '../../../src/base/topicPartition.ts';
 import { describeActionResult } from '../../../src/client/actionResult.ts';
 import type { PartialResult, PartitionResults } from '../../../src/client/adminService.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';

@@ -1,7 +1,7 @@
 /** Tests the formatting of tables and messages for terminals and pipes. */
 import assert from 'node:assert/strict';
 import { stripVTControlCharacters } from 'node:util';
-import { displayWidth, truncateToWidth } from '../../../src/base/textWidth.ts';
+import { displayWidth, truncateToWidth } from '../../../src/base/text/textWidth.ts';
 import { formatTable } from '../../../src/cli/common/table.ts';
 import { createTextFormatter } from '../../../src/cli/read/messageText.ts';
 import type { StoredRecord } from '../../../src/formats/messages/message.ts';

@@ -1,6 +1,6 @@
 /** The validation and the defaults of the options of `startCluster`. */
 import assert from 'node:assert/strict';
-import { getLimitMebibytes } from '../../../src/base/messageLimit.ts';
+import { getLimitMebibytes } from '../../../src/base/kafka/messageLimit.ts';
 import type { ClusterOptions } from '../../../src/package/index.d.cts';
 import { parseClusterOptions } from '../../../src/package/serverOptions.ts';
 

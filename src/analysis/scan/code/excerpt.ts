@@ -3,7 +3,7 @@
  * and all methods and statements that cannot affect a topic name. In the apache/kafka repository, this
  * removes two thirds of the text.
  */
-import { partitionPoint } from '../../../base/partitionPoint.ts';
+import { partitionPoint } from '../../../base/collections/partitionPoint.ts';
 import { nodeColumn, nodeRowLength, type SyntaxTree } from '../syntaxTree.ts';
 import type { Import } from './program.ts';
 import { type MethodBody, type OffsetRange, type SourceLayout, scanLayout } from './sourceLayout.ts';

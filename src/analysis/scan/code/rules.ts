@@ -4,7 +4,7 @@
  * `valueResolver.ts` then resolves the matched arguments to strings.
  */
 
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import type { NameHint } from '../../../formats/naming/nameHint.ts';
 import { validateTopicName } from '../../../formats/naming/validity.ts';
 import { equalsAny } from '../patterns.ts';

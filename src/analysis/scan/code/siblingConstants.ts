@@ -3,7 +3,7 @@
  * other constants may be topics too.
  */
 
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import { validateTopicName } from '../../../formats/naming/validity.ts';
 import { containsAny } from '../patterns.ts';
 import type { Declaration, Expression, Program, StringLiteral } from './program.ts';

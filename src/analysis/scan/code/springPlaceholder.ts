@@ -2,7 +2,7 @@
  * Expands Spring placeholders in a literal. `${app.topics.orders:orders}` yields the default name `orders`
  * and the key of a topic setting.
  */
-import { parsePlaceholder } from '../../../base/parsePlaceholder.ts';
+import { parsePlaceholder } from '../../../base/settings/parsePlaceholder.ts';
 import type { NameOccurrence, RecogniserResult } from '../recogniserResult.ts';
 import { type StringLiteral, toPropertyName } from './program.ts';
 import { unknownPrefix } from './resolve/sections.ts';

@@ -3,7 +3,7 @@
  * whether a file may use a name, without reading the file again. A hash collision only causes one unnecessary
  * analysis.
  */
-import { partitionPoint } from '../../../base/partitionPoint.ts';
+import { partitionPoint } from '../../../base/collections/partitionPoint.ts';
 
 export type WordSet = Int32Array;
 

@@ -3,7 +3,7 @@
  * wrappers that a file declares, and the file's calls to wrappers in other files. See `WrapperSink`.
  */
 
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import { selfReference, stringLikeType } from './callPatterns.ts';
 import { type Call, type Expression, type Instance, type ParameterValue, simpleName } from './program.ts';
 import { resolveClasses } from './projectClasses.ts';

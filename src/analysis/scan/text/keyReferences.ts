@@ -1,5 +1,5 @@
 /** Resolves placeholders that refer to another key of the same file: `destination: ${app.orders}`. */
-import { parsePlaceholder } from '../../../base/parsePlaceholder.ts';
+import { parsePlaceholder } from '../../../base/settings/parsePlaceholder.ts';
 import type { NameOccurrence, TopicRole } from '../recogniserResult.ts';
 import type { ConfigSetting, ConfigText } from './configTree.ts';
 import { findNamesInScalar } from './scalars.ts';

@@ -1,5 +1,5 @@
 /** Parses the `key=value` lines of `.properties`, `.env` and INI files into configuration trees. */
-import { parseProperties } from '../../../base/properties.ts';
+import { parseProperties } from '../../../base/settings/properties.ts';
 import type { ConfigEntry, ConfigMap, ConfigNode } from './configTree.ts';
 
 /** Converts a `.properties` file. Trailing whitespace is not part of a name. */

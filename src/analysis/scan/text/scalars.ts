@@ -2,7 +2,7 @@
  * Decodes scalars that have escape sequences or span several lines, and maps offsets in the decoded value
  * back to the source.
  */
-import { partitionPoint } from '../../../base/partitionPoint.ts';
+import { partitionPoint } from '../../../base/collections/partitionPoint.ts';
 import type { NameOccurrence } from '../recogniserResult.ts';
 import type { ConfigText, OffsetMapping } from './configTree.ts';
 import { parseNames } from './names.ts';

@@ -1,7 +1,7 @@
 /**
  * An index of the setting keys that programs pass to Kafka as topics. See `RecogniserInput.topicProperties`.
  */
-import { relaxSpelling, toDottedKey } from '../../../base/settingKeys.ts';
+import { relaxSpelling, toDottedKey } from '../../../base/settings/settingKeys.ts';
 
 /** The part of a key that matches any entry of a map. See `createKeyPattern`. */
 const anyEntry = '*';

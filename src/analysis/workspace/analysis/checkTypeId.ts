@@ -4,9 +4,13 @@
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { listFolder } from '../../../base/listFiles.ts';
-import { isTestPath } from '../../../base/projectPaths.ts';
-import { getPackageName, isTrustedType, type TypeSettings } from '../../../base/springTypeSettings.ts';
+import { listFolder } from '../../../base/files/listFiles.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
+import {
+  getPackageName,
+  isTrustedType,
+  type TypeSettings,
+} from '../../../base/settings/springTypeSettings.ts';
 import { ClassIndex } from '../../scan/payload/jvm/classIndex.ts';
 import {
   configuresConsumer,

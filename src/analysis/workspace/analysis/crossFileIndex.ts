@@ -4,7 +4,7 @@
  * the index during a scan.
  */
 
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import type { ExternalUse, FileContext, FileExports } from '../../scan/code/findNames.ts';
 import { expressionKey } from '../../scan/code/resolve/crossFileResolver.ts';
 import { getLanguageFamily, type LanguageFamily } from '../../scan/code/resolve/outline.ts';

@@ -1,6 +1,6 @@
 /** Analyses one file in its context, and converts the offsets of the result to lines and columns. */
 
-import { LineIndex } from '../../../base/lineIndex.ts';
+import { LineIndex } from '../../../base/text/lineIndex.ts';
 import type { TopicDeclaration } from '../../scan/code/declared/findTopicDeclarations.ts';
 import type { TopicUse } from '../../scan/code/findingsCollector.ts';
 import { type FileContext, type FileExports, findNames } from '../../scan/code/findNames.ts';

@@ -1,5 +1,5 @@
 /** Finds the settings whose keys look like those of IDs, for code whose lookups are not traced. */
-import { LineIndex } from '../../../base/lineIndex.ts';
+import { LineIndex } from '../../../base/text/lineIndex.ts';
 import { findIdKind, type IdKind } from '../../scan/code/ids/idSites.ts';
 import { parseBlocks } from '../../scan/text/blockTree.ts';
 import { listSettings } from '../../scan/text/configTree.ts';

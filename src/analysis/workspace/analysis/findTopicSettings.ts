@@ -1,7 +1,7 @@
 /** Finds the setting keys of the topic names in one file. */
 
-import { LineIndex } from '../../../base/lineIndex.ts';
-import { isTestPath } from '../../../base/projectPaths.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
+import { LineIndex } from '../../../base/text/lineIndex.ts';
 import type { NameOccurrence } from '../../scan/recogniserResult.ts';
 import { parseBlocks } from '../../scan/text/blockTree.ts';
 import { type ConfigNode, listSettings } from '../../scan/text/configTree.ts';

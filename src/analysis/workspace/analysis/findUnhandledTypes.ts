@@ -3,7 +3,7 @@
  * a bug, so every doubt gives no result.
  */
 import { setImmediate } from 'node:timers/promises';
-import { isTestPath } from '../../../base/projectPaths.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
 import type { CodeLocation, DeclaredPayload } from '../../../formats/messages/shape/declaredPayload.ts';
 import { hashWord, hasWord } from '../../scan/code/wordSet.ts';
 import { ClassIndex } from '../../scan/payload/jvm/classIndex.ts';

@@ -5,8 +5,8 @@
  * result.
  */
 import { getHeapStatistics } from 'node:v8';
-import { addTo } from '../../../base/multimap.ts';
-import { isTestPath } from '../../../base/projectPaths.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
 import { maxStepsPerFile } from '../../scan/code/workBudget.ts';
 import { describeError, type SkippedFile } from '../files/walk.ts';
 import type { BuildFiles } from '../modules/buildFiles.ts';

@@ -3,7 +3,7 @@
  * first refers to it.
  */
 
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import type { Excerpt } from '../../scan/code/excerpt.ts';
 import type { Language } from '../../scan/code/language.ts';
 import { aliasKeyPrefix, fileKeyPrefix, wholeProjectKey } from '../../scan/code/resolve/dependencies.ts';

@@ -1,7 +1,7 @@
 /** Reads the settings of a scan's services on demand. */
 import { join } from 'node:path';
-import { isTestPath } from '../../../base/projectPaths.ts';
-import { readSmallFileSync } from '../../../base/readSmallFile.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
+import { readSmallFileSync } from '../../../base/files/readSmallFile.ts';
 import { findPropertySources } from '../../scan/payload/jvm/serviceConfig.ts';
 import type { StatedService } from '../model/servicesFile.ts';
 import type { ModuleGraph } from '../modules/moduleGraph.ts';

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import type TreeSitter from '@vscode/tree-sitter-wasm';
-import { setV8Flags } from '../../../base/setV8Flags.ts';
+import { setV8Flags } from '../../../base/process/setV8Flags.ts';
 import type { GrammarName } from '../../scan/syntaxTree.ts';
 import { type NodeKind, nodeColumn, nodeRowLength, type SyntaxTree } from '../../scan/syntaxTree.ts';
 

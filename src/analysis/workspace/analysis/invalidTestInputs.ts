@@ -1,5 +1,5 @@
 /** Removes the names that a test makes invalid on purpose, so that they do not fail the build. */
-import { isTestPath } from '../../../base/projectPaths.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
 import { validateTopicName } from '../../../formats/naming/validity.ts';
 import type { NameOccurrence } from '../../scan/recogniserResult.ts';
 import type { FileFindings } from './findNamesInFile.ts';

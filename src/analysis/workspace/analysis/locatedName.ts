@@ -3,7 +3,7 @@
  * useless without the text.
  */
 
-import { LineIndex } from '../../../base/lineIndex.ts';
+import { LineIndex } from '../../../base/text/lineIndex.ts';
 import type { NameHint } from '../../../formats/naming/nameHint.ts';
 import type { NameOccurrence, TentativeReason, TopicRole } from '../../scan/recogniserResult.ts';
 import type { UseIds } from '../model/ids.ts';

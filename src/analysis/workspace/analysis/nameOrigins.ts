@@ -5,8 +5,8 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, posix, resolve } from 'node:path';
-import { listAncestors } from '../../../base/listAncestors.ts';
-import { readSmallFileSync } from '../../../base/readSmallFile.ts';
+import { listAncestors } from '../../../base/files/listAncestors.ts';
+import { readSmallFileSync } from '../../../base/files/readSmallFile.ts';
 import { findConnectorRules, mayDefineConnector } from '../../../formats/naming/derivedNames.ts';
 import { asLiteralName, readManifestName } from '../../scan/declaredNames.ts';
 import { getValue } from '../model/fact.ts';

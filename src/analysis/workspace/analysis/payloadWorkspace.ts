@@ -1,6 +1,7 @@
 /** Gives the readers of payload types bounded access to the files of a scan. It serves one request. */
-import { LineIndex } from '../../../base/lineIndex.ts';
-import { isTestPath } from '../../../base/projectPaths.ts';
+
+import { isTestPath } from '../../../base/files/projectPaths.ts';
+import { LineIndex } from '../../../base/text/lineIndex.ts';
 import type { DeclaredPayload } from '../../../formats/messages/shape/declaredPayload.ts';
 import { SyntaxNode } from '../../scan/code/syntax/syntaxNode.ts';
 import { hashWord, hasWord } from '../../scan/code/wordSet.ts';

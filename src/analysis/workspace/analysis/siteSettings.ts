@@ -1,5 +1,5 @@
 /** Presents a service's settings to the payload readers, which work with plain texts. */
-import { relaxKey } from '../../../base/settingKeys.ts';
+import { relaxKey } from '../../../base/settings/settingKeys.ts';
 import type { CodeLocation } from '../../../formats/messages/shape/declaredPayload.ts';
 import type { SiteSettings } from '../../scan/payload/payloadType.ts';
 import { getValue } from '../model/fact.ts';

@@ -5,8 +5,8 @@
 
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
-import { type DecodedText, decodeText, decodeTextOrEmpty } from '../../../base/decodeText.ts';
-import type { TextEncoding } from '../../../base/textEncoding.ts';
+import { type DecodedText, decodeText, decodeTextOrEmpty } from '../../../base/text/decodeText.ts';
+import type { TextEncoding } from '../../../base/text/textEncoding.ts';
 import { findLabelledLiterals } from '../../scan/code/labelledLiterals.ts';
 import type { Language } from '../../scan/code/language.ts';
 import {

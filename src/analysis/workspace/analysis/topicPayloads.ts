@@ -1,7 +1,7 @@
 /** Selects the uses of a topic whose message types are read, and collects those types. */
 
-import { findSimilarName } from '../../../base/findSimilarName.ts';
-import { isTestPath } from '../../../base/projectPaths.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
+import { findSimilarName } from '../../../base/text/findSimilarName.ts';
 import type {
   CodeLocation,
   DeclaredPayload,

@@ -1,5 +1,5 @@
 /** Suggests the formats and headers of a topic from the serializers that its services configure. */
-import { isTestPath } from '../../../base/projectPaths.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
 import type {
   ConfiguredSerializers,
   DeclaredPayload,

@@ -4,8 +4,8 @@
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { decodeText } from '../../../base/decodeText.ts';
-import { findGitFolders } from '../../../base/otherCheckouts.ts';
+import { findGitFolders } from '../../../base/files/otherCheckouts.ts';
+import { decodeText } from '../../../base/text/decodeText.ts';
 import { readGlobalIgnore } from './readGlobalIgnore.ts';
 
 export interface GitMetadata {

@@ -6,7 +6,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import ignore, { type Ignore } from 'ignore';
-import { decodeTextOrEmpty } from '../../../base/decodeText.ts';
+import { decodeTextOrEmpty } from '../../../base/text/decodeText.ts';
 import { readGitMetadata } from './gitMetadata.ts';
 
 /** The rules of one ignore file. */

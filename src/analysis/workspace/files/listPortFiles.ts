@@ -3,8 +3,8 @@
  * source folders. It includes ignored files, because `.env` usually is one.
  */
 import { posix, relative, sep } from 'node:path';
-import { listFiles } from '../../../base/listFiles.ts';
-import { containerFolders, nonSettingsFolders } from '../../../base/skippedFolders.ts';
+import { listFiles } from '../../../base/files/listFiles.ts';
+import { containerFolders, nonSettingsFolders } from '../../../base/files/skippedFolders.ts';
 
 const searchOptions = {
   maxDepth: 8,

@@ -1,7 +1,7 @@
 /** Reads Git's global ignore file, which is `core.excludesFile` or else `~/.config/git/ignore`. */
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { readSmallFile } from '../../../base/readSmallFile.ts';
+import { readSmallFile } from '../../../base/files/readSmallFile.ts';
 
 /** Configuration files can include each other in a cycle. */
 const maxConfigFiles = 32;

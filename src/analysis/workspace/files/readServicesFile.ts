@@ -1,7 +1,7 @@
 /** Reads `.eddy/services.json` of a scanned folder. The file is optional. */
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { decodeText } from '../../../base/decodeText.ts';
+import { decodeText } from '../../../base/text/decodeText.ts';
 import { parseServicesFile } from '../model/parseServicesFile.ts';
 import { type ServicesFile, servicesFilePath } from '../model/servicesFile.ts';
 

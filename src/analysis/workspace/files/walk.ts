@@ -5,9 +5,9 @@
 
 import { join } from 'node:path';
 import { errorMessage } from '../../../base/errors.ts';
-import { isOtherCheckout } from '../../../base/otherCheckouts.ts';
-import { type FolderEntry, readFolderSync } from '../../../base/readFolder.ts';
-import { ignoredOutputFolders, vendoredFolders } from '../../../base/skippedFolders.ts';
+import { isOtherCheckout } from '../../../base/files/otherCheckouts.ts';
+import { type FolderEntry, readFolderSync } from '../../../base/files/readFolder.ts';
+import { ignoredOutputFolders, vendoredFolders } from '../../../base/files/skippedFolders.ts';
 import {
   addIgnoreFiles,
   type FolderIgnoreRules,

@@ -3,7 +3,7 @@
  * MicroProfile channels.
  */
 
-import { isTestPath } from '../../../base/projectPaths.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
 import { getLanguageFamily } from '../../scan/code/resolve/outline.ts';
 import { destinationKey } from '../../scan/text/streamBindings.ts';
 import type { FileAnalysis, UnresolvedUse } from '../analysis/fileAnalysis.ts';

@@ -1,5 +1,5 @@
 /** Finds the sinks that receive a topic, such as the topic parameter of a wrapper function. */
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import type { SinkLink } from '../../scan/code/sinks.ts';
 import type { UnresolvedUse } from '../analysis/fileAnalysis.ts';
 

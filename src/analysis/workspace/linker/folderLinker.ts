@@ -3,8 +3,8 @@
  * settings, Spring Cloud Stream bindings and callers.
  */
 
-import { addTo } from '../../../base/multimap.ts';
-import { isExampleEnvPath, isTestPath } from '../../../base/projectPaths.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { isExampleEnvPath, isTestPath } from '../../../base/files/projectPaths.ts';
 import type { ConnectorRule } from '../../../formats/naming/derivedNames.ts';
 import { declaredTopic, unknownPrefix } from '../../scan/code/resolve/sections.ts';
 import type { TopicRole } from '../../scan/recogniserResult.ts';

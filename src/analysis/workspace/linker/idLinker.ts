@@ -1,7 +1,7 @@
 /** Adds IDs to the uses and services of a folder. It examines only services that use a topic. */
 import { basename, join, posix } from 'node:path';
-import { addTo } from '../../../base/multimap.ts';
-import { isTestPath } from '../../../base/projectPaths.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
 import { readManifestName } from '../../scan/declaredNames.ts';
 import type { FileAnalysis } from '../analysis/fileAnalysis.ts';
 import { findConfiguredIds } from '../analysis/findConfiguredIds.ts';

@@ -1,5 +1,5 @@
 /** Resolves the declarations of topics with the settings of each service that contains them. */
-import { isTestPath } from '../../../base/projectPaths.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
 import { validateTopicName } from '../../../formats/naming/validity.ts';
 import { toCodeValue } from '../../scan/code/codeValue.ts';
 import { entryKeySuffix } from '../../scan/code/exact/exactValue.ts';

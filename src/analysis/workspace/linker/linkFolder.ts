@@ -1,8 +1,8 @@
 /** Joins the analyses of a folder's files with its modules and settings. */
 
 import { posix } from 'node:path';
-import { isTestPath } from '../../../base/projectPaths.ts';
-import type { TextEncoding } from '../../../base/textEncoding.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
+import type { TextEncoding } from '../../../base/text/textEncoding.ts';
 import { isOwnConfiguration } from '../../scan/text/settingRoles.ts';
 import type { FileAnalysis } from '../analysis/fileAnalysis.ts';
 import type { FolderAnalysis } from '../analysis/folderAnalysis.ts';

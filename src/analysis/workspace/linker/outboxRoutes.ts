@@ -1,5 +1,5 @@
 /** Applies the routes of Debezium's outbox router to the value of an outbox row. */
-import { isTestPath } from '../../../base/projectPaths.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
 import { type ConnectorRule, routedValue } from '../../../formats/naming/derivedNames.ts';
 
 const defaultRoute = `outbox.event.${routedValue}`;

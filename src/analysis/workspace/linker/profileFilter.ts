@@ -2,7 +2,7 @@
  * Removes the lines that have no effect with the profiles that the user has selected: the settings of other
  * profiles, overridden settings, and beans with another `@Profile`. A line stays if any service may use it.
  */
-import { isComposePath, isTestPath } from '../../../base/projectPaths.ts';
+import { isComposePath, isTestPath } from '../../../base/files/projectPaths.ts';
 import type { FileAnalysis } from '../analysis/fileAnalysis.ts';
 import type { FolderSettings } from '../analysis/folderSettings.ts';
 import type { Grammars } from '../analysis/grammars.ts';

@@ -3,7 +3,7 @@
  * other languages per file. Code that no application seems to run is never dropped: its service is inferred.
  */
 import { posix } from 'node:path';
-import { isTestPath } from '../../../base/projectPaths.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
 import { GrammarNotLoaded, type Grammars } from '../analysis/grammars.ts';
 import type { LocatedUse } from '../analysis/locatedName.ts';
 import type { SourceLine } from '../model/fact.ts';

@@ -4,8 +4,8 @@
  * assumption fails if producers and consumers both use the class. Its sinks, and the sinks that only lead to
  * them, still show that a value is a topic name, but they have no direction.
  */
-import { addTo } from '../../../base/multimap.ts';
-import { isTestPath } from '../../../base/projectPaths.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
 import { sinkId, storageId } from '../../scan/code/sinks.ts';
 import type { FileAnalysis, UnresolvedUse } from '../analysis/fileAnalysis.ts';
 

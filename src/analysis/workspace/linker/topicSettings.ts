@@ -5,8 +5,8 @@
  */
 
 import { posix } from 'node:path';
-import { addTo } from '../../../base/multimap.ts';
-import { isTestPath, nearestFiles } from '../../../base/projectPaths.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { isTestPath, nearestFiles } from '../../../base/files/projectPaths.ts';
 import { unknownPrefix } from '../../scan/code/resolve/sections.ts';
 import { createKeyPattern, normaliseKey } from '../../scan/text/topicKeyIndex.ts';
 import type { TopicSetting } from '../analysis/findTopicSettings.ts';

@@ -3,7 +3,7 @@
  * A false pair is worse than a missing one, so only the differences that keep the meaning of a name count.
  */
 
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import { mayBeOnlyUse } from '../../../formats/naming/nameHint.ts';
 import { NameIndex } from '../../../formats/naming/nameIndex.ts';
 import { differByTypo, normalizeSpelling } from '../../../formats/naming/typos.ts';

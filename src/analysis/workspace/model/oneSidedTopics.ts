@@ -1,5 +1,5 @@
 /** Finds the topics that lack a publisher or a listener. */
-import { isTestPath } from '../../../base/projectPaths.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
 import type { OneSidedUsage } from '../../../formats/naming/usage.ts';
 import type { UsedTopic } from './topicMap.ts';
 

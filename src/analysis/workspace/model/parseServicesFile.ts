@@ -2,8 +2,9 @@
  * Defines and parses `.eddy/services.json`. The file identifies a service by its folder, because the
  * name of a service depends on the name of the checkout and on the other open folders.
  */
-import { LineIndex, lineNumberAt } from '../../../base/lineIndex.ts';
+
 import { englishLocalizer } from '../../../base/localizer.ts';
+import { LineIndex, lineNumberAt } from '../../../base/text/lineIndex.ts';
 import { getMember, type JsonNode, parseJsonWithComments } from '../../../formats/schema/exactJson.ts';
 import {
   annotated,

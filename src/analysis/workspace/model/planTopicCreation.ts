@@ -1,6 +1,7 @@
 /** Decides how Eddy creates a topic. A wrong topic is worse than none: applications keep it. */
+
+import { shortenPath } from '../../../base/files/projectPaths.ts';
 import type { Localizer } from '../../../base/localizer.ts';
-import { shortenPath } from '../../../base/projectPaths.ts';
 import type { DeclaredTopic } from './declaredTopic.ts';
 
 /** A field is absent if the code does not set it. */

@@ -3,7 +3,7 @@
  * only contain its name. This module does not read files or search them for names.
  */
 
-import { isTestPath } from '../../../base/projectPaths.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
 import type { NameHint } from '../../../formats/naming/nameHint.ts';
 import { validateTopicName } from '../../../formats/naming/validity.ts';
 import type { UseIds } from './ids.ts';

@@ -3,7 +3,7 @@
  * result is the same for every occurrence of the name.
  */
 
-import { isConfigPath, isTestPath } from '../../../base/projectPaths.ts';
+import { isConfigPath, isTestPath } from '../../../base/files/projectPaths.ts';
 import { CommandVerbs } from '../../../formats/naming/commandVerbs.ts';
 import type { ProjectWords, TopicOrigin } from '../../../formats/naming/convention.ts';
 import { type ConnectorRule, explainDerivedName } from '../../../formats/naming/derivedNames.ts';

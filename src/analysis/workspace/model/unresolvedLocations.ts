@@ -2,7 +2,7 @@
  * Selects the topic uses that the topic map shows as uncertain. For these uses, either the topic or the
  * direction (publish or read) is unknown.
  */
-import { isConfigPath, isTestPath } from '../../../base/projectPaths.ts';
+import { isConfigPath, isTestPath } from '../../../base/files/projectPaths.ts';
 import type { TopicLocation, UsedTopic } from './topicMap.ts';
 
 /** Scripts and infrastructure create or inspect topics. They are not services that use them. */

@@ -3,7 +3,7 @@
  * names and absolute paths, and passes all other fields through. Service names are unique across the folders.
  */
 
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import { type AssignmentModel, linkAssignments } from './assignment.ts';
 import type { DeclaredTopic } from './declaredTopic.ts';
 import type { WorkspaceDenial } from './denial.ts';

@@ -1,6 +1,6 @@
 /** The build files of one scan. Each file is read at most once. Paths are relative to the scanned folder. */
 import { join, posix } from 'node:path';
-import { readSmallFileSync } from '../../../base/readSmallFile.ts';
+import { readSmallFileSync } from '../../../base/files/readSmallFile.ts';
 import { isManifest } from '../model/services.ts';
 
 const maxFileBytes = 256 * 1024;

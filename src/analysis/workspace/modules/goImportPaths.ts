@@ -1,7 +1,7 @@
 /** Maps Go import paths to folders, by the `module` and `replace` directives of the `go.mod` files. */
 import { posix } from 'node:path';
-import { addTo } from '../../../base/multimap.ts';
-import { nearestFiles } from '../../../base/projectPaths.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { nearestFiles } from '../../../base/files/projectPaths.ts';
 import type { BuildFiles } from './buildFiles.ts';
 import { findEnclosingFolder } from './moduleGraph.ts';
 

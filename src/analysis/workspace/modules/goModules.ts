@@ -3,7 +3,7 @@
  * `cmd/worker`, whose code is in packages below `internal`.
  */
 import { posix } from 'node:path';
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import type { BuildFiles } from './buildFiles.ts';
 import { findReference } from './findReference.ts';
 import { readModulePath } from './goImportPaths.ts';

@@ -3,8 +3,8 @@
  * executed, so a dependency in a loop or a condition counts only for the modules that import the library.
  */
 import { posix } from 'node:path';
-import { addTo } from '../../../base/multimap.ts';
-import { nearestFiles } from '../../../base/projectPaths.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { nearestFiles } from '../../../base/files/projectPaths.ts';
 import type { BuildFiles } from './buildFiles.ts';
 import { containsFolder, findEnclosingFolder, listReachable } from './moduleGraph.ts';
 import { groupSources, importsClass, type ModuleSource } from './moduleSources.ts';

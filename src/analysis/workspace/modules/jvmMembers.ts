@@ -1,5 +1,5 @@
 /** Reduces a Java or Kotlin file to the plain data that decides in which applications its code runs. */
-import { LineIndex } from '../../../base/lineIndex.ts';
+import { LineIndex } from '../../../base/text/lineIndex.ts';
 import { SyntaxNode } from '../../scan/code/syntax/syntaxNode.ts';
 import { type Annotation, readAnnotation } from '../../scan/payload/jvm/annotations.ts';
 import { type Declaration, type JvmFile, listClasses } from '../../scan/payload/jvm/jvmClass.ts';

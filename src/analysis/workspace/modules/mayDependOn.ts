@@ -3,8 +3,8 @@
  * as a published artifact of the same organization. Every doubt gives true.
  */
 import { basename, join } from 'node:path';
-import { listFiles } from '../../../base/listFiles.ts';
-import { readSmallFileSync } from '../../../base/readSmallFile.ts';
+import { listFiles } from '../../../base/files/listFiles.ts';
+import { readSmallFileSync } from '../../../base/files/readSmallFile.ts';
 
 const maxFileBytes = 1_000_000;
 const opaqueDependency = /project\s*\(|projects\.|files\(|fileTree|<groupId>\$|<systemPath>/;

@@ -3,8 +3,8 @@
  * application uses. All paths are relative to the scanned folder, which is itself the module `.`.
  */
 import { posix } from 'node:path';
-import { addTo } from '../../../base/multimap.ts';
-import { isTestPath } from '../../../base/projectPaths.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
 
 export interface Module {
   readonly folder: string;

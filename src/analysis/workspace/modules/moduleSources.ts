@@ -1,7 +1,7 @@
 /** Finds the production code of modules by the identifiers that it contains, without parsing it. */
 import { posix } from 'node:path';
-import { addTo } from '../../../base/multimap.ts';
-import { isTestPath } from '../../../base/projectPaths.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
 import type { LanguageFamily, Outline } from '../../scan/code/resolve/outline.ts';
 import { hashWord, hasWord, type WordSet } from '../../scan/code/wordSet.ts';
 import type { JvmMember } from './jvmMembers.ts';

@@ -1,9 +1,9 @@
 /** Builds the module graph from the build layouts of a folder. */
 import { posix } from 'node:path';
-import { isObject } from '../../../base/isObject.ts';
-import { addTo } from '../../../base/multimap.ts';
-import { isTestPath, nearestFiles } from '../../../base/projectPaths.ts';
-import { tryParseJson } from '../../../base/tryParseJson.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { isTestPath, nearestFiles } from '../../../base/files/projectPaths.ts';
+import { isObject } from '../../../base/json/isObject.ts';
+import { tryParseJson } from '../../../base/json/tryParseJson.ts';
 import { addPythonLibraries } from './addPythonLibraries.ts';
 import type { BuildFiles } from './buildFiles.ts';
 import { readGoModules } from './goModules.ts';

@@ -1,7 +1,7 @@
 /** Reads the variables that Compose files pass to the services that are built from the workspace. */
 
-import { addTo } from '../../../base/multimap.ts';
-import { relaxKey } from '../../../base/settingKeys.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { relaxKey } from '../../../base/settings/settingKeys.ts';
 import { getValue } from '../model/fact.ts';
 import { ServiceSettings, type Setting, type SettingsDocument } from './serviceSettings.ts';
 import { hideSecret } from './settingsFile.ts';

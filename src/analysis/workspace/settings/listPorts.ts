@@ -1,5 +1,5 @@
 /** Lists the ports on which a service is configured to listen, in any profile. */
-import { isComposePath } from '../../../base/projectPaths.ts';
+import { isComposePath } from '../../../base/files/projectPaths.ts';
 import { getValue } from '../model/fact.ts';
 import type { ServiceSettings } from './serviceSettings.ts';
 

@@ -1,7 +1,7 @@
 /**
  * Orders the documents of a Quarkus or MicroProfile application. Its development mode uses the profile `dev`.
  */
-import { relaxKey } from '../../../base/settingKeys.ts';
+import { relaxKey } from '../../../base/settings/settingKeys.ts';
 import { getValue } from '../model/fact.ts';
 import { ServiceSettings, type Setting, type SettingsDocument } from './serviceSettings.ts';
 import { joinPath } from './settingsFiles.ts';

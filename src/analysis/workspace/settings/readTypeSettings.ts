@@ -1,7 +1,7 @@
 /** Reads the settings of Spring's JSON deserializer from the configuration files of one service. */
 
-import { relaxKey } from '../../../base/settingKeys.ts';
-import { parseTypeSettings, type TypeSettings } from '../../../base/springTypeSettings.ts';
+import { relaxKey } from '../../../base/settings/settingKeys.ts';
+import { parseTypeSettings, type TypeSettings } from '../../../base/settings/springTypeSettings.ts';
 import type { ServiceSettings } from './serviceSettings.ts';
 
 const jsonDeserializerPattern =

@@ -2,8 +2,9 @@
  * Finds the serializers, deserializers and serdes in the configuration of Spring, Quarkus and plain Kafka
  * clients, and maps them to the formats of `.kafka` files. It does no I/O.
  */
-import { findSerializerFormat } from '../../../base/clientConfig.ts';
-import { relaxKey } from '../../../base/settingKeys.ts';
+
+import { relaxKey } from '../../../base/settings/settingKeys.ts';
+import { findSerializerFormat } from '../../scan/payload/jvm/clientConfig.ts';
 import { getValue } from '../model/fact.ts';
 import type { ServiceSettings } from './serviceSettings.ts';
 

@@ -4,8 +4,8 @@
  * a missing value, and the result is then inferred.
  */
 
-import { type Placeholder, parsePlaceholder } from '../../../base/parsePlaceholder.ts';
-import { relaxKey } from '../../../base/settingKeys.ts';
+import { type Placeholder, parsePlaceholder } from '../../../base/settings/parsePlaceholder.ts';
+import { relaxKey } from '../../../base/settings/settingKeys.ts';
 import { type Fact, getValue, type SourceLine } from '../model/fact.ts';
 import { matchesProfiles } from './profiles.ts';
 

@@ -3,11 +3,16 @@
  * one into a fact.
  */
 
-import { credentialWord } from '../../../base/credentialNames.ts';
-import { LineIndex } from '../../../base/lineIndex.ts';
-import { addTo } from '../../../base/multimap.ts';
-import { parseProperties } from '../../../base/properties.ts';
-import { flattenSettings, relaxKey, type SettingChildren, toDottedKey } from '../../../base/settingKeys.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { credentialWord } from '../../../base/settings/credentialNames.ts';
+import { parseProperties } from '../../../base/settings/properties.ts';
+import {
+  flattenSettings,
+  relaxKey,
+  type SettingChildren,
+  toDottedKey,
+} from '../../../base/settings/settingKeys.ts';
+import { LineIndex } from '../../../base/text/lineIndex.ts';
 import type { ConfigEntry, ConfigNode } from '../../scan/text/configTree.ts';
 import { parseJsonTree } from '../../scan/text/jsonTree.ts';
 import { parseEnvironmentTree, parseIniTree } from '../../scan/text/properties.ts';

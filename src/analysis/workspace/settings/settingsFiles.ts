@@ -1,6 +1,6 @@
 /** The configuration files of a folder. Each is parsed on first use, and is never cached on disk. */
-import { addTo } from '../../../base/multimap.ts';
-import { isComposePath, isTestPath } from '../../../base/projectPaths.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { isComposePath, isTestPath } from '../../../base/files/projectPaths.ts';
 import type { SettingsDocument } from './serviceSettings.ts';
 import { parseSettingsFile } from './settingsFile.ts';
 

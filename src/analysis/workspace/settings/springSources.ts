@@ -5,7 +5,7 @@
  * before it activates profiles. The imports that profiles then add override the whole group. The first
  * resource on the classpath hides the others of that name.
  */
-import { isTestPath, nearestFiles } from '../../../base/projectPaths.ts';
+import { isTestPath, nearestFiles } from '../../../base/files/projectPaths.ts';
 import { getValue, type SourceLine } from '../model/fact.ts';
 import { expandProfileGroups, listProfiles, matchesProfiles } from './profiles.ts';
 import { ServiceSettings, type SettingsDocument, type SettingsSources } from './serviceSettings.ts';

@@ -1,6 +1,7 @@
 /** Reads the state of Kafka Connect from a remote cluster. Without a worker group, it sends no request. */
-import { hasElapsed } from '../../../base/clock.ts';
+
 import { errorMessage } from '../../../base/errors.ts';
+import { hasElapsed } from '../../../base/time/clock.ts';
 import type { ConnectorState, ConnectState } from '../../../cluster/diagnosis/connect/connectState.ts';
 import type { ClusterService } from '../../clusterService.ts';
 import type { KnownState } from '../knownState.ts';

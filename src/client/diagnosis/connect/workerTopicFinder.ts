@@ -2,7 +2,7 @@
  * Finds the internal topics of Kafka Connect on a remote cluster. Names only order the candidates, and the
  * content decides. The config topic contains passwords, so no sample is retained.
  */
-import { hasElapsed } from '../../../base/clock.ts';
+import { hasElapsed } from '../../../base/time/clock.ts';
 import {
   type ConnectRecord,
   parseStatusKey,

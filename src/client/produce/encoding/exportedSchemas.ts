@@ -3,7 +3,7 @@
  * its type. One that keeps its bytes must have a schema ID that the registry resolves to the same data.
  */
 
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { DecodedPayload } from '../../../formats/messages/decoded.ts';
 import {

@@ -1,6 +1,6 @@
 /** Loads the schema that a line states in its fields, such as `value-schema` in the output of `sample`. */
 
-import { quoteArgument } from '../../../base/quoteArgument.ts';
+import { quoteArgument } from '../../../base/process/quoteArgument.ts';
 import { plainText } from '../../../formats/kafkaFile/formats.ts';
 import { parseSchemaFormat } from '../../../formats/kafkaFile/schemaUses.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';

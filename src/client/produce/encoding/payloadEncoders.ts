@@ -2,7 +2,7 @@
 
 import { isUtf8 } from 'node:buffer';
 import { fillPlaceholders } from '../../../base/localizer.ts';
-import { escapeUnprintable } from '../../../base/textWidth.ts';
+import { escapeUnprintable } from '../../../base/text/textWidth.ts';
 import { type DataFormat, decodeWithFormat, encodeWithFormat } from '../../../formats/kafkaFile/formats.ts';
 import { truncateText } from '../../../formats/kafkaFile/syntax.ts';
 import { listOverrides, type SchemaConflict } from '../../../formats/messages/chooseSchema.ts';

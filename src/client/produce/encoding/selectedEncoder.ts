@@ -1,7 +1,7 @@
 /** Loads the formats and schemas that the options of `publish` select for keys and values. */
 
 import { englishLocalizer } from '../../../base/localizer.ts';
-import { escapeUnprintable } from '../../../base/textWidth.ts';
+import { escapeUnprintable } from '../../../base/text/textWidth.ts';
 import { type DataFormat, readFormat } from '../../../formats/kafkaFile/formats.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import { parseSchemaOrigin, type RequestedSchema } from '../../../formats/schema/origin.ts';

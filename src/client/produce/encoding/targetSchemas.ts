@@ -1,5 +1,5 @@
 /** Looks up schemas in the registry of the cluster that receives an export. Results are cached. */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { DecodedPayload } from '../../../formats/messages/decoded.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';

@@ -3,8 +3,9 @@
  * order of the manual's table. More lines are read only if the first one can continue in them, so the result
  * never depends on timing or size.
  */
-import { startsLikeUtf16 } from '../../../base/decodeText.ts';
+
 import type { Localizer } from '../../../base/localizer.ts';
+import { startsLikeUtf16 } from '../../../base/text/decodeText.ts';
 import { findMessageTable, hasKeyColumn, listUnknownColumns } from '../../../formats/messages/csv/csvRow.ts';
 import { separatorLine, type TableOptions } from '../../../formats/messages/csv/csvTable.ts';
 import { detectCompression } from '../../../formats/messages/formats/detectCompression.ts';

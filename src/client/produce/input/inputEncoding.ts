@@ -1,7 +1,7 @@
 /** Converts an input from a stated encoding to UTF-8, and rejects invalid text. It never guesses. */
 import { isUtf8 } from 'node:buffer';
-import { createDecoder } from '../../../base/decodeText.ts';
-import { findLocaleEncoding, getEncodingName, type TextEncoding } from '../../../base/textEncoding.ts';
+import { createDecoder } from '../../../base/text/decodeText.ts';
+import { findLocaleEncoding, getEncodingName, type TextEncoding } from '../../../base/text/textEncoding.ts';
 import { FileSyntaxError, type LineErrorCode } from '../../../formats/messages/lineError.ts';
 
 export interface TextReading {

@@ -1,8 +1,8 @@
 /** Reads an input as UTF-8: line by line, or as one text that is stored in a spool. */
 import { isUtf8 } from 'node:buffer';
 import { StringDecoder } from 'node:string_decoder';
-import { convertLoneCr, encodeText, findMarkedEncoding } from '../../../base/decodeText.ts';
-import type { TextEncoding } from '../../../base/textEncoding.ts';
+import { convertLoneCr, encodeText, findMarkedEncoding } from '../../../base/text/decodeText.ts';
+import type { TextEncoding } from '../../../base/text/textEncoding.ts';
 import { trimPartialCharacter } from '../../../formats/messages/bytes.ts';
 import { LineError } from '../../../formats/messages/lineError.ts';
 import type { LargeText } from '../../../formats/messages/textWindow.ts';

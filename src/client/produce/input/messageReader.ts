@@ -4,7 +4,7 @@
  */
 
 import { isUtf8 } from 'node:buffer';
-import type { TextEncoding } from '../../../base/textEncoding.ts';
+import type { TextEncoding } from '../../../base/text/textEncoding.ts';
 import { decodeLosslessText } from '../../../formats/messages/bytes.ts';
 import type { RowType } from '../../../formats/messages/csv/csvTypes.ts';
 import { ConsoleLineReader } from '../../../formats/messages/input/consoleLineReader.ts';

@@ -6,8 +6,8 @@
  * their sequence numbers and never create duplicates.
  */
 
-import { monotonicNow } from '../../../base/clock.ts';
-import { partitionKey } from '../../../base/topicPartition.ts';
+import { partitionKey } from '../../../base/kafka/topicPartition.ts';
+import { monotonicNow } from '../../../base/time/clock.ts';
 import { zeroUuid } from '../../../formats/protocol/bytes.ts';
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import { initProducerIdApi } from '../../../formats/protocol/messages/initProducerId.ts';

@@ -1,7 +1,7 @@
 /** Warns if the messages to publish differ from the topic's recent messages, or else from its subject. */
 
 import type { Localizer } from '../../../base/localizer.ts';
-import { escapeUnprintable } from '../../../base/textWidth.ts';
+import { escapeUnprintable } from '../../../base/text/textWidth.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import {
   compareShape,

@@ -1,6 +1,7 @@
 /** Warns about timestamps that are probably not in milliseconds, or that retention has already passed. */
-import { roundedAgeText } from '../../../base/duration.ts';
+
 import type { Localizer } from '../../../base/localizer.ts';
+import { roundedAgeText } from '../../../base/time/duration.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';
 import type { LineMessage } from '../input/messageReader.ts';
 

@@ -1,6 +1,6 @@
 /** Compares the messages to publish with the shape, the subjects and the schema frames of their topic. */
 
-import { escapeUnprintable } from '../../../base/textWidth.ts';
+import { escapeUnprintable } from '../../../base/text/textWidth.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';
 import {
   checkFrameStyles,

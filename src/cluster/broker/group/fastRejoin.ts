@@ -7,7 +7,7 @@
  * has sent another request. After a restart of the whole cluster, all members count as disconnected, with a
  * longer grace period.
  */
-import { isPracticeClientId } from '../../../base/practiceClientId.ts';
+import { isPracticeClientId } from '../../../base/kafka/practiceClientId.ts';
 import type { CloseCause } from '../closeListeners.ts';
 import type { ClientHold } from '../hold/clientHold.ts';
 import { allGroups } from './anyGroup.ts';

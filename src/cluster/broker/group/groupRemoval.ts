@@ -3,7 +3,7 @@
  * memory immediately, so that no member can join it. Its offsets are removed after the tombstones are
  * written.
  */
-import { toPartitionKey } from '../../../base/topicPartition.ts';
+import { toPartitionKey } from '../../../base/kafka/topicPartition.ts';
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import {
   type AnyGroup,

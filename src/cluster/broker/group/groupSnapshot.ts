@@ -1,6 +1,6 @@
 /** A read-only copy of a group's members and offsets, in the same shape for every group protocol. */
 
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { type AnyGroup, allGroups } from './anyGroup.ts';
 import type { ClassicGroup } from './classicGroup.ts';
 import { readAssignment } from './consumer/consumerProtocol.ts';

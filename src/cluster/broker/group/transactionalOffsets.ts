@@ -2,7 +2,7 @@
  * Stores the offsets of open transactions. They become committed offsets only if their transaction commits.
  * As in Kafka, the later record of the log wins, whenever the marker arrives. Compaction keeps the same one.
  */
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import type { CommittedOffset } from './offsetStore.ts';
 
 export interface TransactionalOffset extends TopicPartition {

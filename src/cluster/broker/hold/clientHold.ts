@@ -6,7 +6,7 @@
  * The host can hold all clients (`set`), one process (`createProcess`) or one consumer (`setConsumer`).
  */
 
-import { maxReconnectMs } from '../../../base/closureIndex.ts';
+import { maxReconnectMs } from '../../../base/kafka/closureIndex.ts';
 import type { ClientConnection } from '../clusterObserver.ts';
 import type { Timers } from '../timers.ts';
 import { ClientPresence, type PresentClient } from './clientPresence.ts';

@@ -1,6 +1,6 @@
 /** Records which open connections belong to a group member or a transactional producer. */
-import { minMemberSilenceMs } from '../../../base/closureIndex.ts';
-import { isPracticeClientId } from '../../../base/practiceClientId.ts';
+import { minMemberSilenceMs } from '../../../base/kafka/closureIndex.ts';
+import { isPracticeClientId } from '../../../base/kafka/practiceClientId.ts';
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import { visitErrors } from '../../../formats/protocol/visitErrors.ts';
 import type { ClientConnection } from '../clusterObserver.ts';

@@ -3,8 +3,13 @@
  * session timeout, it closes its coordinator connection. After a step, the debugger suspends it again before
  * it has opened a new one. `explainClosure` distinguishes it from a killed process.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
-import { type Closure, ClosureIndex, explainClosure, maxReconnectMs } from '../../../base/closureIndex.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
+import {
+  type Closure,
+  ClosureIndex,
+  explainClosure,
+  maxReconnectMs,
+} from '../../../base/kafka/closureIndex.ts';
 import type { ClientConnection } from '../clusterObserver.ts';
 import type { Timers } from '../timers.ts';
 

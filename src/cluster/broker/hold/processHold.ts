@@ -2,7 +2,7 @@
  * The hold for one process that may have a debugger. The debugger's state is unknown, so the process
  * counts as paused only if all its connections are silent. An active process times out as in Kafka.
  */
-import { maxReconnectMs, minMemberSilenceMs } from '../../../base/closureIndex.ts';
+import { maxReconnectMs, minMemberSilenceMs } from '../../../base/kafka/closureIndex.ts';
 import type { Timers } from '../timers.ts';
 
 /** The times are those of `Timers.activeMs`, because a sleep or a leap of the clock is not a pause. */

@@ -3,7 +3,7 @@
  * producer sent them, except for baseOffset, leaderEpoch and a wrong maxTimestamp. `Partition` manages the
  * high watermark and replication.
  */
-import type { RemovalCause } from '../../../base/removalCause.ts';
+
 import {
   batchView,
   hasBatchAt,
@@ -12,6 +12,7 @@ import {
   readLastOffsetDelta,
   readLeaderEpoch,
 } from '../../../formats/protocol/recordBatch.ts';
+import type { RemovalCause } from '../../removalCause.ts';
 import { assert } from '../assert.ts';
 import type { AbortedTransaction } from './abortedTransactions.ts';
 import { appendProduced } from './appendProduced.ts';

@@ -1,5 +1,5 @@
 /** Reads batches across the segments of a log. */
-import { partitionPoint } from '../../../base/partitionPoint.ts';
+import { partitionPoint } from '../../../base/collections/partitionPoint.ts';
 import type { BufferLease } from './bufferLease.ts';
 import type { Log } from './log.ts';
 import type { LogSegment } from './segment.ts';

@@ -1,5 +1,5 @@
 /** Decides which segments have exceeded retention.bytes or retention.ms. The log removes them. */
-import type { RemovalCause } from '../../../base/removalCause.ts';
+import type { RemovalCause } from '../../removalCause.ts';
 import type { LogConfig } from './logConfig.ts';
 import type { LogSegment } from './segment.ts';
 

@@ -2,7 +2,7 @@
  * Requests the compaction of topics that approach a limit, regardless of their dirty ratio. It closes their
  * active segments, because a topic whose writes are rejected would never roll them.
  */
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import { sumSizeBytes } from '../log/cleanableRange.ts';
 import type { Log } from '../log/log.ts';
 import type { MemoryLimit } from '../memoryLimit.ts';

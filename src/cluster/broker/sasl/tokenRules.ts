@@ -5,8 +5,8 @@
  * crypto library.
  */
 
-import { isObject } from '../../../base/isObject.ts';
-import { tryParseJson } from '../../../base/tryParseJson.ts';
+import { isObject } from '../../../base/json/isObject.ts';
+import { tryParseJson } from '../../../base/json/tryParseJson.ts';
 import type { TokenValidationResult } from './oauthBearer.ts';
 
 export interface TokenRules {

@@ -1,6 +1,6 @@
 /** Decodes the records of Connect's internal topics, whose keys are text and whose values are JSON. */
-import { isObject } from '../../../base/isObject.ts';
-import { tryParseJson } from '../../../base/tryParseJson.ts';
+import { isObject } from '../../../base/json/isObject.ts';
+import { tryParseJson } from '../../../base/json/tryParseJson.ts';
 import type { SampledMessage } from '../clusterState.ts';
 
 export type ConnectRecord = Pick<SampledMessage, 'key' | 'value'>;

@@ -2,7 +2,7 @@
  * Builds the state of Kafka Connect from the records of its status topics. The result depends only on the
  * order of the records of each key, so partitions can be read in any order.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import {
   type ConnectRecord,
   parseStatusKey,

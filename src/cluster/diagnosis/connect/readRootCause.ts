@@ -1,6 +1,6 @@
 /** Reduces the stack trace of a failed connector to one line that can be logged and displayed. */
-import { credentialWord } from '../../../base/credentialNames.ts';
-import { escapeUnprintable, truncateToWidth } from '../../../base/textWidth.ts';
+import { credentialWord } from '../../../base/settings/credentialNames.ts';
+import { escapeUnprintable, truncateToWidth } from '../../../base/text/textWidth.ts';
 
 const maxCauseWidth = 300;
 const maxScannedLength = 2_000;

@@ -2,7 +2,7 @@
  * Recognises the internal topics of Connect and Debezium. Users choose their names, so a name is no evidence.
  * The config topic contains passwords, so only the shape of a record is checked and no value is retained.
  */
-import { isObject } from '../../../base/isObject.ts';
+import { isObject } from '../../../base/json/isObject.ts';
 import {
   type ConnectRecord,
   parseStatusKey,

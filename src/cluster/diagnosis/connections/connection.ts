@@ -1,5 +1,5 @@
 /** One client connection, with its process and its group. Only the connection index modifies it. */
-import { type CloseReason, type Closure, explainClosure } from '../../../base/closureIndex.ts';
+import { type CloseReason, type Closure, explainClosure } from '../../../base/kafka/closureIndex.ts';
 import type { MemberActive, ObservedClient } from '../events.ts';
 import type { ClientProcess } from './clientProcess.ts';
 

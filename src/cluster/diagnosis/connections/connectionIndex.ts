@@ -5,8 +5,8 @@
  * The brokers never read this index.
  */
 
-import { BoundedMap } from '../../../base/boundedMap.ts';
-import { ClosureIndex } from '../../../base/closureIndex.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
+import { ClosureIndex } from '../../../base/kafka/closureIndex.ts';
 import type { GroupState } from '../clusterState.ts';
 import type { ClientActivity, Disconnected, MemberActive, ObservedClient } from '../events.ts';
 import { toPrefixedMemberId } from '../toPrefixedMemberId.ts';

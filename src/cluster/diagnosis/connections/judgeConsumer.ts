@@ -2,7 +2,7 @@
  * Decides whether the consumer behind a current or former member is running. The limit, a reset, a skip and
  * a deletion all use this judgement. Times are real milliseconds, because clients ignore the cluster's clock.
  */
-import { maxReconnectMs, rejoinTimeoutMs } from '../../../base/closureIndex.ts';
+import { maxReconnectMs, rejoinTimeoutMs } from '../../../base/kafka/closureIndex.ts';
 import type { ClientProcess } from './clientProcess.ts';
 
 export interface StoppedMembers {

@@ -1,5 +1,5 @@
 /** Tracks when applications publish. Results are the only sign of progress within an uncommitted batch. */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import { isDeadLetterName, isRetryName } from '../../../formats/naming/derivedTopics.ts';
 import type { MemberState } from '../clusterState.ts';
 import type { BatchSent, ObservedClient } from '../events.ts';

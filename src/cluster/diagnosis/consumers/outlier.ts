@@ -1,6 +1,6 @@
 /** Compares a message with the messages around it, to find one that a consumer probably cannot read. */
 
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import type { ClientFamily } from '../clientFamily.ts';
 import type { ClusterState, SampledMessage } from '../clusterState.ts';
 import { classifyPayload, fitsKind, type Payload, type PayloadKind } from '../payloadKind.ts';

@@ -3,7 +3,7 @@
  * stall alone is not a mistake, because the consumer can be slow, paused or waiting for its next commit.
  */
 
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { type ClusterState, formatPartition, type GroupState } from '../clusterState.ts';
 import type { Reader } from '../history/reader.ts';
 import {

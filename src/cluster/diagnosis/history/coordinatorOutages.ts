@@ -2,7 +2,7 @@
  * Records the periods in which a group has lost its coordinator. A healthy consumer cannot commit then, so it
  * receives some messages again.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { ClientActivity, Disconnected, MemberActive } from '../events.ts';
 import { toPrefixedMemberId } from '../toPrefixedMemberId.ts';
 

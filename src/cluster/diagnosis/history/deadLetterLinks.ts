@@ -1,5 +1,5 @@
 /** The links between a failed message and the copies that an application has published, as JSON data. */
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 
 /**
  * The evidence for an inferred link. `position`: the dead letter has a partition and an offset, but no topic.

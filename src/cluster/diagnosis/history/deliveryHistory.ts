@@ -2,8 +2,8 @@
  * The one history of deliveries and commits, for all groups and partitions. It outlasts connections and
  * leaders, has one memory limit, and is not persisted.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import type {
   ClientActivity,
   CommitSent,

@@ -4,7 +4,7 @@
  * probably not processed the others. After an orderly handover, a repeat is no evidence of a duplicate.
  */
 
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { isRetryName } from '../../../formats/naming/derivedTopics.ts';
 import type { ClientFamily } from '../clientFamily.ts';
 import {

@@ -1,6 +1,6 @@
 /** Reads the history of one group in one partition. It reports a gap wherever the history proves nothing. */
 
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { type GroupState, isSamePartition } from '../clusterState.ts';
 import type { ConnectionIndex } from '../connections/connectionIndex.ts';
 import type { DeliveryHistory } from './deliveryHistory.ts';

@@ -1,5 +1,5 @@
 /** Explains why a consumer starts a partition again at the group's committed offset. */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { CommitSent, MemberActive, MemberRemoved, OffsetRead } from '../events.ts';
 import { toPrefixedMemberId } from '../toPrefixedMemberId.ts';
 import type { RepeatReason } from './messageHistory.ts';

@@ -3,7 +3,7 @@
  * nothing. A connection that can belong to a group is omitted.
  */
 
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import { isHiddenTopic } from '../../../formats/naming/derivedTopics.ts';
 import type { GroupState } from '../clusterState.ts';
 import type { ConnectState } from '../connect/connectState.ts';

@@ -1,5 +1,5 @@
 /** Operations on offset spans. Except for the input of `mergeSpans`, they are sorted and disjoint. */
-import { partitionPoint } from '../../../base/partitionPoint.ts';
+import { partitionPoint } from '../../../base/collections/partitionPoint.ts';
 import type { OffsetSpan } from './messageHistory.ts';
 
 /** Returns the index of the first span that ends after the offset. */

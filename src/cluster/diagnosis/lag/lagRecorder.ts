@@ -1,6 +1,6 @@
 /** Retains the last 15 minutes of the progress model's lag for all groups, within one memory limit. */
 
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { formatPartition, type GroupState, type ProgressSource } from '../clusterState.ts';
 import type { GroupProgress } from '../progress/groupProgress.ts';
 import type { StoppedGroupCache } from '../progress/stoppedGroupCache.ts';

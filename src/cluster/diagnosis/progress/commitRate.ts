@@ -1,5 +1,5 @@
 /** Measures the speed of a member with a backlog from commit to commit, so that whole batches count. */
-import { sum } from '../../../base/sum.ts';
+import { sum } from '../../../base/collections/sum.ts';
 
 /** The work between two commits of a member. */
 export interface CommitStep {

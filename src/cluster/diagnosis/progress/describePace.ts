@@ -1,7 +1,7 @@
 /** Turns the pace of a group that is behind into text. */
 
-import { roundedAgeText } from '../../../base/duration.ts';
 import type { Localizer } from '../../../base/localizer.ts';
+import { roundedAgeText } from '../../../base/time/duration.ts';
 import { formatPartition } from '../clusterState.ts';
 import type { ProgressLocalizer } from '../progressLocalizer.ts';
 import { describeMetadataDelay } from './addedPartitions.ts';

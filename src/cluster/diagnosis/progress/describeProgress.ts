@@ -1,8 +1,8 @@
 /** Turns the status and the fact of a group's progress into text. */
 
-import { roundedAgeText } from '../../../base/duration.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import type { Localizer } from '../../../base/localizer.ts';
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import { roundedAgeText } from '../../../base/time/duration.ts';
 import { formatPartition } from '../clusterState.ts';
 import { addFailureDoubt, describeSharedRepeat } from '../history/describeDelivery.ts';
 import type { ProgressLocalizer } from '../progressLocalizer.ts';

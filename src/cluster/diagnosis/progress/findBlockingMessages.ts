@@ -1,6 +1,6 @@
 /** Finds the messages that block a group, and the one that the user can skip. */
 
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import {
   type GroupProgress,
   isAbruptDeparture,

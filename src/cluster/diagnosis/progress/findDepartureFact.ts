@@ -1,5 +1,5 @@
 /** Relates the departure of a partition's consumer to the last messages that it received. */
-import type { CloseReason } from '../../../base/closureIndex.ts';
+import type { CloseReason } from '../../../base/kafka/closureIndex.ts';
 import type { DepartureFact, Disconnect } from './groupProgress.ts';
 import { maxCommitDelayMs } from './judgePartition.ts';
 import type { Measurement, PartitionView } from './measurePartition.ts';

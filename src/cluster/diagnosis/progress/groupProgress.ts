@@ -1,7 +1,7 @@
 /** The progress of a consumer group, as JSON data. Every front end formats it, and none judges it again. */
 
-import type { CloseReason } from '../../../base/closureIndex.ts';
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { CloseReason } from '../../../base/kafka/closureIndex.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import type { ClientFamily } from '../clientFamily.ts';
 import type { RepeatReason } from '../history/messageHistory.ts';
 import type { Pace } from './pace.ts';

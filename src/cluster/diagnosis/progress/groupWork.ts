@@ -1,5 +1,5 @@
 /** Judges the members of one group that have waiting messages, and estimates when they catch up. */
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import { isNeglected } from './judgePartition.ts';
 import { findPossibleBatch, judgeWork } from './judgeWork.ts';
 import type { MeasuredPartition } from './measurePartition.ts';

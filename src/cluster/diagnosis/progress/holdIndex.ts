@@ -1,6 +1,6 @@
 /** Tracks the single processes and consumers whose timeouts the brokers postpone. */
-import { BoundedMap } from '../../../base/boundedMap.ts';
-import { maxReconnectMs } from '../../../base/closureIndex.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
+import { maxReconnectMs } from '../../../base/kafka/closureIndex.ts';
 import type { ClientProcess } from '../connections/clientProcess.ts';
 import type { ClientActivity } from '../events.ts';
 import { getOverlapMs, type Period } from './debuggerPauses.ts';

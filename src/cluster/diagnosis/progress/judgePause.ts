@@ -1,5 +1,5 @@
 /** Replaces the verdict on a consumer that a debugger has paused, or that left its group during a pause. */
-import { isPracticeClientId } from '../../../base/practiceClientId.ts';
+import { isPracticeClientId } from '../../../base/kafka/practiceClientId.ts';
 import { hasPollTimeout } from '../clientFamily.ts';
 import type { MemberState } from '../clusterState.ts';
 import { getSettingName } from '../libraryTerms.ts';

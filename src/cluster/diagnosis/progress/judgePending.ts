@@ -1,5 +1,5 @@
 /** Completes `judgeOutcome` for messages that a group has not passed, with the group's current progress. */
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { isSamePartition } from '../clusterState.ts';
 import type { Outcome } from '../history/judgeOutcome.ts';
 import type { GroupDelivery } from '../history/messageHistory.ts';

@@ -1,5 +1,5 @@
 /** Finds the partitions that a group should read, but has never read. */
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import { type GroupState, listSubscribedTopics, type ProgressSource } from '../clusterState.ts';
 import { isOwnChangelog } from './isOwnChangelog.ts';
 import { hasManualConsumer } from './manualConsumer.ts';

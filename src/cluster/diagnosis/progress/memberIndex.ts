@@ -1,7 +1,7 @@
 /** Tracks the heartbeats of members, how they departed, and their evictions. */
-import { BoundedMap } from '../../../base/boundedMap.ts';
-import type { CloseReason } from '../../../base/closureIndex.ts';
-import { isPracticeClientId } from '../../../base/practiceClientId.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
+import type { CloseReason } from '../../../base/kafka/closureIndex.ts';
+import { isPracticeClientId } from '../../../base/kafka/practiceClientId.ts';
 import type { ClientFamily } from '../clientFamily.ts';
 import type { ClientProcess } from '../connections/clientProcess.ts';
 import type { Connection } from '../connections/connection.ts';

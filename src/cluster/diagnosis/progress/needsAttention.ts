@@ -1,6 +1,6 @@
 /** Decides which progress the views mark with a warning, and which message they link to. */
 
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import {
   findIdleReason,
   type GroupProgress,

@@ -1,5 +1,5 @@
 /** The speed of consumers that are behind, and the change that would help them, as JSON data. */
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 
 export type ScalingAdvice =
   | { readonly type: 'addConsumers'; readonly partitionCount: number }

@@ -1,6 +1,6 @@
 /** The owners and commits of one group in one partition, and how long its next message has waited. */
 
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { hasPollTimeout } from '../clientFamily.ts';
 import type { MemberState } from '../clusterState.ts';
 import { CommitHistory } from './commitHistory.ts';

@@ -3,8 +3,8 @@
  * For another cluster, Eddy's client runs it on polled offsets, and it then knows no positions or deliveries.
  */
 
-import { BoundedMap } from '../../../base/boundedMap.ts';
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { formatPartition, type GroupState, type MemberState, type ProgressSource } from '../clusterState.ts';
 import { ConnectionIndex } from '../connections/connectionIndex.ts';
 import { OutputIndex } from '../connections/outputIndex.ts';

@@ -1,6 +1,6 @@
 /** Tracks where each connection reads a partition, and reports its deliveries to the history. */
-import { BoundedMap } from '../../../base/boundedMap.ts';
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { formatPartition } from '../clusterState.ts';
 import type { Connection } from '../connections/connection.ts';
 import type { ConnectionIndex } from '../connections/connectionIndex.ts';

@@ -2,7 +2,7 @@
  * Caches the progress of groups whose consumers have all disconnected. Tests leave hundreds of them behind.
  * Time alone changes nothing in such a group, except for the ages of its messages.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { GroupState, ProgressSource } from '../clusterState.ts';
 import type { ClientActivity } from '../events.ts';
 import type { Reader } from '../history/reader.ts';

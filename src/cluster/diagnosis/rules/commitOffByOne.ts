@@ -3,7 +3,7 @@
  * received the last message, committed promptly, and keeps fetching, but the message stays uncommitted.
  */
 
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import { keepOnePerGroup, type Stall, toKey } from '../consumers/stalls.ts';
 import { minRetryAttempts } from '../history/deliveryLog.ts';

@@ -2,7 +2,7 @@
  * Reports two running consumers with the same `group.instance.id`. One error is not enough, because a restart
  * can overlap with the previous process, and a crashed member retains its ID until its session expires.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import { type ClientLibrary, getClientLibrary } from '../clientFamily.ts';
 import type { ClusterState, MemberState } from '../clusterState.ts';
 import type { Consumers } from '../consumers/stalls.ts';

@@ -2,7 +2,7 @@
  * Reports a classic group that joined before its topic existed, and has no partition of it although it now
  * has messages. The clients assign the partitions of a classic group, so only they can notice a new topic.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import { getClientLibrary } from '../clientFamily.ts';
 import type { ClusterState, GroupState } from '../clusterState.ts';

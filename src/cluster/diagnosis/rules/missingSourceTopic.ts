@@ -2,7 +2,7 @@
  * Reports a Kafka Streams application whose source topics do not exist. Streams never creates them, and shuts
  * down. The finding outlasts the application, until the topics exist or the group is deleted.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { ClusterState, GroupState } from '../clusterState.ts';
 import type { Consumers } from '../consumers/stalls.ts';
 import type { ClientActivity } from '../events.ts';

@@ -2,7 +2,7 @@
  * Reports producers that use different serializers for one topic. A client that alternates between formats
  * does so on purpose, and a client that changes its format once has been reconfigured.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import { type RecordSide, readFrame } from '../../../formats/schema/wire.ts';
 import { getClientLibrary } from '../clientFamily.ts';

@@ -3,7 +3,7 @@
  * known hash functions must explain every sampled key, so explicit partitions, round robin and a changed
  * partition count are not reported.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { ClientFamily } from '../clientFamily.ts';
 import type { ClusterState, TopicState } from '../clusterState.ts';

@@ -4,7 +4,7 @@
  * not.
  */
 
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { type ClusterState, formatPartition, type GroupState } from '../clusterState.ts';
 import { getSettingName } from '../libraryTerms.ts';
 import type { Check, Problem, Rule } from '../rule.ts';

@@ -1,8 +1,8 @@
 /** Reports a transaction that has been open for long, if a group is waiting for its end. */
 
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import type { Localizer } from '../../../base/localizer.ts';
-import type { TopicPartition } from '../../../base/topicPartition.ts';
 import {
   type ClusterState,
   formatPartition,

@@ -1,5 +1,5 @@
 /** Reports an application that creates a new producer for each message. */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import { getClientLibrary } from '../clientFamily.ts';
 import type { ClusterState } from '../clusterState.ts';

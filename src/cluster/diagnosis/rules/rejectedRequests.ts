@@ -2,7 +2,7 @@
  * Reports a client that keeps receiving an error that only a change of its code or configuration can fix.
  * The errors are listed explicitly, because many non-retriable errors are a normal part of the protocol.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { ErrorName } from '../../../formats/protocol/errors.ts';
 import type { ClusterState } from '../clusterState.ts';

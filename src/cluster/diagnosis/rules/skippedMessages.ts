@@ -3,7 +3,7 @@
  * broker cannot see whether that is intended. A generated group ID or a topic with new messages suggests it.
  * Also reports the skips that `SkipTracker` finds in a topic that the group already read.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import { type ClusterState, formatPartition, type GroupState, type MemberState } from '../clusterState.ts';
 import type { Consumers } from '../consumers/stalls.ts';

@@ -3,7 +3,7 @@
  * automatically and is used from one side only. Also reports a KafkaJS client that stopped at the error of
  * an automatic creation.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import { differByTypo, normalizeSpelling } from '../../../formats/naming/typos.ts';
 import type { ClusterState } from '../clusterState.ts';

@@ -4,7 +4,7 @@
  * it. Spring looks the header up in the type mapping. Otherwise, the header must name a class that is in a
  * trusted package and can be loaded. A default type is used only for messages without the header.
  */
-import { getPackageName } from '../../../base/springTypeSettings.ts';
+import { getPackageName } from '../../../base/settings/springTypeSettings.ts';
 import { typeHeader } from '../consumers/outlier.ts';
 import type { Rule } from '../rule.ts';
 

@@ -2,7 +2,7 @@
  * Reports a request with an unsupported API or version. Like Kafka, the broker closes the connection without
  * a response, so the client's own error does not name the cause.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import { getClientLibrary } from '../clientFamily.ts';
 import type { ClusterState } from '../clusterState.ts';

@@ -1,5 +1,5 @@
 /** Forwards the events of the cluster to the monitor, the event log and the host's log. */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import { englishLocalizer } from '../../../base/localizer.ts';
 import type { ClusterObserver } from '../../broker/clusterObserver.ts';
 import { isInternalTopic } from '../../broker/internalTopics.ts';

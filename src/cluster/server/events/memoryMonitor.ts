@@ -3,7 +3,7 @@
  * topic, and when writes are slowed or rejected. It does no I/O and reads no clock.
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { TrimmedTopic } from '../../../base/limitStatus.ts';
+import type { TrimmedTopic } from '../../../base/kafka/limitStatus.ts';
 import type { MemoryUsage } from '../../broker/memoryUsage.ts';
 
 const mebibyte = 1024 * 1024;

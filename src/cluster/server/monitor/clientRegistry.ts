@@ -3,7 +3,7 @@
  * stays listed after it disconnects, because many producers run only briefly.
  */
 
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { ErrorName } from '../../../formats/protocol/errors.ts';
 import type { ClientConnection } from '../../broker/clusterObserver.ts';
 import type {

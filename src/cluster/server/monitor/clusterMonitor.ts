@@ -3,9 +3,9 @@
  * cluster.
  */
 
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import { errorStack } from '../../../base/errors.ts';
-import { isOwnProcess } from '../../../base/processState.ts';
+import { isOwnProcess } from '../../../base/process/processState.ts';
 import type { RequestHeader } from '../../../formats/protocol/frames.ts';
 import { apiVersionsApi } from '../../../formats/protocol/messages/apiVersions.ts';
 import { metadataApi } from '../../../formats/protocol/messages/metadata.ts';

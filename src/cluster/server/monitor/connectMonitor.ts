@@ -2,7 +2,7 @@
  * Finds the topics of Kafka Connect on the embedded cluster, and follows its status topics. It reads the logs
  * on request, so it also finds stored data. Of any other topic it reads only the first few records.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import type { Partition } from '../../broker/replica/partition.ts';
 import type { GroupState, TopicState } from '../../diagnosis/clusterState.ts';

@@ -2,9 +2,9 @@
  * Collects the evidence for `judgeConsumer` from the events of a `ClusterObserver`. It follows each consumer
  * beyond its membership, because a consumer whose session has expired may still be running.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
-import { rejoinTimeoutMs } from '../../../base/closureIndex.ts';
-import { isPracticeClientId } from '../../../base/practiceClientId.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
+import { rejoinTimeoutMs } from '../../../base/kafka/closureIndex.ts';
+import { isPracticeClientId } from '../../../base/kafka/practiceClientId.ts';
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import type { ClientRequest, ResponseListener } from '../../broker/clusterObserver.ts';
 import type { FormerConsumer } from '../../broker/clusterOptions.ts';

@@ -3,9 +3,9 @@
  * so producing costs nothing extra, and the links survive a restart of the cluster.
  */
 
-import { addTo } from '../../../base/multimap.ts';
-import { partitionPoint } from '../../../base/partitionPoint.ts';
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { partitionPoint } from '../../../base/collections/partitionPoint.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { codecs } from '../../../formats/compression/codecs.ts';
 import { hasRetryHeaders } from '../../../formats/messages/deadLetters/deadLetter.ts';
 import { withEnvelopeHeaders } from '../../../formats/messages/deadLetters/failureEnvelope.ts';

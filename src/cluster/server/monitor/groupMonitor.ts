@@ -2,8 +2,8 @@
  * Runs the progress model on the embedded cluster, and serves the requests about groups and message counts.
  */
 
-import { isOwnProcess } from '../../../base/processState.ts';
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
+import { isOwnProcess } from '../../../base/process/processState.ts';
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import type { GroupSnapshot } from '../../broker/group/groupSnapshot.ts';
 import type { ClientFamily } from '../../diagnosis/clientFamily.ts';

@@ -1,6 +1,6 @@
 /** Decides whether a consumer group receives new messages, and whether it has committed all of them. */
 import { englishFormatter } from '../../../base/formattingLocalizer.ts';
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import {
   formatMember,

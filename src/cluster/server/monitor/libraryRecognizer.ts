@@ -3,7 +3,7 @@
  * client ID. KafkaJS reports no software name, but is the only current client that starts with ApiVersions
  * v2.
  */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import { apiVersionsApi } from '../../../formats/protocol/messages/apiVersions.ts';
 import type { ClientRequest } from '../../broker/clusterObserver.ts';
 import { getClientFamily } from '../../diagnosis/clientFamily.ts';

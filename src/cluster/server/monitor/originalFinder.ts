@@ -1,8 +1,8 @@
 /** Infers the original of a dead letter that does not contain its complete position. */
 import { createHash } from 'node:crypto';
-import { addTo } from '../../../base/multimap.ts';
-import { partitionPoint } from '../../../base/partitionPoint.ts';
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { partitionPoint } from '../../../base/collections/partitionPoint.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import {
   type FailureOrigin,
   readEnvelopePosition,

@@ -1,5 +1,5 @@
 /** Pairs identical dead letters with identical originals, assuming that each original has failed once. */
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import type { FailureOrigin } from '../../../formats/messages/deadLetters/readFailure.ts';
 
 interface Copy {

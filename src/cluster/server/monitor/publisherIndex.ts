@@ -2,7 +2,7 @@
  * Maps offsets to the clients and connections that published them. Consecutive batches of one connection
  * share an entry, so most appends change only one number. The index is not persisted.
  */
-import { partitionPoint } from '../../../base/partitionPoint.ts';
+import { partitionPoint } from '../../../base/collections/partitionPoint.ts';
 import type { AppendedBatch } from '../../broker/clusterObserver.ts';
 import type { MessagePosition } from '../control.ts';
 

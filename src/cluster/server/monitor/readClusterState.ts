@@ -1,6 +1,6 @@
 /** Provides the state of the embedded cluster to the progress model and the diagnosis rules. */
 
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { RecordError } from '../../../formats/protocol/recordBatch.ts';
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import type { Partition } from '../../broker/replica/partition.ts';

@@ -1,6 +1,6 @@
 /** Serves the requests for the history of messages. */
 
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { type ClusterInspector, isMessageBatch } from '../../broker/clusterInspector.ts';
 import type { Partition } from '../../broker/replica/partition.ts';
 import { formatPartition, type GroupState } from '../../diagnosis/clusterState.ts';

@@ -1,5 +1,5 @@
 /** Provides the consumers without a group for one request. */
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import type { ConnectState } from '../../diagnosis/connect/connectState.ts';
 import { listStandaloneRecords } from '../../diagnosis/history/listStandaloneRecords.ts';
 import type { TopicReaderState } from '../../diagnosis/history/standaloneReader.ts';

@@ -1,5 +1,5 @@
 /** Splits the messages that one client ID sends to one topic by process. Services can share a default ID. */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { TopicPublisher } from '../../diagnosis/clientList.ts';
 import type { ClientProcess } from '../../diagnosis/connections/clientProcess.ts';
 import { RateMeter } from './rateMeter.ts';

@@ -1,7 +1,7 @@
 /** The error for a port that the cluster needs but cannot open. */
 
-import { describePortDenial, type PortDenial } from '../../../base/describePortDenial.ts';
 import { englishLocalizer } from '../../../base/localizer.ts';
+import { describePortDenial, type PortDenial } from '../../../base/process/describePortDenial.ts';
 
 export class PortUnavailableError extends Error {
   override readonly name = 'PortUnavailableError';

@@ -1,5 +1,5 @@
 /** Repeats the debugger check of each running process, and reports its first result and every change. */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { ClientProcess } from '../../diagnosis/connections/clientProcess.ts';
 import type { DebuggerCheck } from './processSource.ts';
 

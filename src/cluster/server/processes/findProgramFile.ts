@@ -1,7 +1,7 @@
 /** Confirms that an argument is a file, and returns its path in the form of `ClientProcess.program`. */
 import { stat } from 'node:fs/promises';
 import { relative, resolve } from 'node:path';
-import { containsPath } from '../../../base/containsPath.ts';
+import { containsPath } from '../../../base/files/containsPath.ts';
 
 /** @param suffixes the endings that the runtime tries, in order */
 export async function findProgramFile(

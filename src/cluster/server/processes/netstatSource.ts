@@ -1,6 +1,6 @@
 /** Finds processes on Windows. Its tools translate headings and states, so only the values are parsed. */
 import { win32 } from 'node:path';
-import { isOwnProcess } from '../../../base/processState.ts';
+import { isOwnProcess } from '../../../base/process/processState.ts';
 import { getRuntime } from './findProgram.ts';
 import { getSocketKey, type ProcessSource } from './processSource.ts';
 import { runSystemTool } from './runSystemTool.ts';

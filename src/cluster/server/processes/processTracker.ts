@@ -1,5 +1,5 @@
 /** Looks up the processes of new connections in batches, and reports their debuggers and their exits. */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import { errorMessage } from '../../../base/errors.ts';
 import type { ClientProcess } from '../../diagnosis/connections/clientProcess.ts';
 import type { ClientActivity, ObservedClient } from '../../diagnosis/events.ts';

@@ -1,5 +1,5 @@
 /** Parses the duration by which `advance` moves the cluster's clock. */
-import { parseDuration } from '../../../base/duration.ts';
+import { parseDuration } from '../../../base/time/duration.ts';
 
 /**
  * The maximum is ten years. A retention time above ten years is intended as "unlimited", so the clock never

@@ -1,7 +1,8 @@
 /** Formats the status of a cluster for the command line. */
-import { formatSize } from '../../../base/formatSize.ts';
+
 import { englishLocalizer } from '../../../base/localizer.ts';
-import { escapeUnprintable } from '../../../base/textWidth.ts';
+import { formatSize } from '../../../base/text/formatSize.ts';
+import { escapeUnprintable } from '../../../base/text/textWidth.ts';
 import { formatFault } from '../../../formats/faults/faultSyntax.ts';
 import type { NetworkFault } from '../../broker/faultInjectingNetwork.ts';
 import { describeLosses, listLimitLines } from '../../diagnosis/describeLimitStatus.ts';

@@ -2,8 +2,8 @@
  * Parses the JSON of an EddyControl request, which any client can send. This file checks the structure, and
  * the server checks the values.
  */
-import { isObject } from '../../../base/isObject.ts';
-import { tryParseJson } from '../../../base/tryParseJson.ts';
+import { isObject } from '../../../base/json/isObject.ts';
+import { tryParseJson } from '../../../base/json/tryParseJson.ts';
 import type { EddyControlRequest } from '../../broker/handlers/eddyControl.ts';
 import type { ClusterRequest } from '../control.ts';
 

@@ -1,5 +1,5 @@
 /** Waits for a restarted broker, for callers that can only query the cluster's status. */
-import { pollUntil } from '../../../base/retry.ts';
+import { pollUntil } from '../../../base/async/retry.ts';
 import type { NodeStatus, StatusResponse } from '../control.ts';
 
 const pollIntervalMs = 20;

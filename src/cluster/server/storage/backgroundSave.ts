@@ -5,11 +5,11 @@
 import { existsSync } from 'node:fs';
 import { rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { backgroundPath, listMemoryFiles } from '../../../base/memoryFilePaths.ts';
-import { open } from '../../../base/retryingFs.ts';
-import { retryWhileBusy } from '../../../base/retryWhileBusy.ts';
-import { type SaveSummary, writeSaveSummary } from '../../../base/saveSummary.ts';
-import type { TaskQueue } from '../../../base/taskQueue.ts';
+import type { TaskQueue } from '../../../base/async/taskQueue.ts';
+import { open } from '../../../base/files/retryingFs.ts';
+import { retryWhileBusy } from '../../../base/files/retryWhileBusy.ts';
+import { backgroundPath, listMemoryFiles } from '../../../base/storedData/memoryFilePaths.ts';
+import { type SaveSummary, writeSaveSummary } from '../../../base/storedData/saveSummary.ts';
 
 export class BackgroundSave {
   readonly #file: string;

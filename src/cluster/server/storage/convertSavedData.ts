@@ -3,8 +3,8 @@
  * step, so a full disk or a crash never leaves half a copy. The caller deletes the source afterwards.
  */
 import { dirname, join } from 'node:path';
-import { flushDirectory } from '../../../base/flush.ts';
-import { readdir, rename } from '../../../base/retryingFs.ts';
+import { flushDirectory } from '../../../base/files/flush.ts';
+import { readdir, rename } from '../../../base/files/retryingFs.ts';
 import type { Disk } from '../../broker/disk.ts';
 import { strayPattern } from '../../broker/storage/nodeDirectory.ts';
 import { RecoveryError, type StoredFiles } from '../../broker/storage/storage.ts';

@@ -6,9 +6,9 @@
 import { type Stats, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { errorCode } from '../../../base/errors.ts';
-import { type FolderEntry, readFolder } from '../../../base/readFolder.ts';
-import { rm } from '../../../base/retryingFs.ts';
-import { busyTimeoutMs, retryWhileBusy, retryWhileBusySync } from '../../../base/retryWhileBusy.ts';
+import { type FolderEntry, readFolder } from '../../../base/files/readFolder.ts';
+import { rm } from '../../../base/files/retryingFs.ts';
+import { busyTimeoutMs, retryWhileBusy, retryWhileBusySync } from '../../../base/files/retryWhileBusy.ts';
 import type { StoredFile, StoredFiles } from '../../broker/storage/storage.ts';
 import { DirectoryAliases, removeAlias } from './directoryAliases.ts';
 import { temporarySuffix } from './fileStorage.ts';

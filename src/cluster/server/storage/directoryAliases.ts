@@ -6,8 +6,8 @@
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { lockFileName } from '../../../base/lockHolder.ts';
-import { isReservedFileName } from '../../../base/portableFileName.ts';
+import { isReservedFileName } from '../../../base/files/portableFileName.ts';
+import { lockFileName } from '../../../base/storedData/lockHolder.ts';
 import { maxFileNameLength } from '../../broker/storage/nodeDirectory.ts';
 import type { Storage } from '../../broker/storage/storage.ts';
 

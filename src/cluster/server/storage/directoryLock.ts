@@ -7,16 +7,16 @@ import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { errorCode } from '../../../base/errors.ts';
+import { makeDirectory } from '../../../base/files/makeDirectory.ts';
+import { rename, rm } from '../../../base/files/retryingFs.ts';
+import { retryWhileBusy } from '../../../base/files/retryWhileBusy.ts';
 import {
   formatCurrentProcess,
   isRunningLocally,
   type LockHolder,
   lockFileName,
   readLockHolder,
-} from '../../../base/lockHolder.ts';
-import { makeDirectory } from '../../../base/makeDirectory.ts';
-import { rename, rm } from '../../../base/retryingFs.ts';
-import { retryWhileBusy } from '../../../base/retryWhileBusy.ts';
+} from '../../../base/storedData/lockHolder.ts';
 import { StorageError } from './storageError.ts';
 
 /**

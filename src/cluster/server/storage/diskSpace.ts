@@ -1,9 +1,9 @@
 /** Measures the free disk space, so that a cluster neither starts on a full disk nor fills one. */
 
-import { formatSize } from '../../../base/formatSize.ts';
-import { defaultDiskLimitMebibytes } from '../../../base/messageLimit.ts';
-import { readFreeBytes } from '../../../base/readFreeBytes.ts';
-import { requireRoom } from '../../../base/requireRoom.ts';
+import { defaultDiskLimitMebibytes } from '../../../base/kafka/messageLimit.ts';
+import { readFreeBytes } from '../../../base/storedData/readFreeBytes.ts';
+import { requireRoom } from '../../../base/storedData/requireRoom.ts';
+import { formatSize } from '../../../base/text/formatSize.ts';
 import { type DiskBudgetOptions, minFreeDiskBytes } from '../../broker/diskBudget.ts';
 import type { StorageOptions } from '../control.ts';
 import { StorageError } from './storageError.ts';

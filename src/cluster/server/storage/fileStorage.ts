@@ -6,12 +6,12 @@
 import { existsSync, writevSync } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { mapConcurrently } from '../../../base/async/mapConcurrently.ts';
 import { errorCode } from '../../../base/errors.ts';
-import { flushContents, flushDirectory } from '../../../base/flush.ts';
-import { makeDirectory } from '../../../base/makeDirectory.ts';
-import { mapConcurrently } from '../../../base/mapConcurrently.ts';
-import { open, readdir, rename, rm, truncate } from '../../../base/retryingFs.ts';
-import { retryWhileBusy } from '../../../base/retryWhileBusy.ts';
+import { flushContents, flushDirectory } from '../../../base/files/flush.ts';
+import { makeDirectory } from '../../../base/files/makeDirectory.ts';
+import { open, readdir, rename, rm, truncate } from '../../../base/files/retryingFs.ts';
+import { retryWhileBusy } from '../../../base/files/retryWhileBusy.ts';
 import type { FileOperation, StorageQueue, StorageStep } from '../../broker/storage/storageQueue.ts';
 import type { FlushPolicy } from '../control.ts';
 import { isDerivedFromSegments, isRebuildable } from './rebuildableFiles.ts';

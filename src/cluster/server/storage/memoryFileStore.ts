@@ -5,13 +5,18 @@
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import type { TaskQueue } from '../../../base/async/taskQueue.ts';
 import { errorCode, errorMessage } from '../../../base/errors.ts';
-import { displacedPath, listMemoryFiles, pinPath, temporaryPath } from '../../../base/memoryFilePaths.ts';
-import { readFreeBytes } from '../../../base/readFreeBytes.ts';
-import { renameSync, rmSync } from '../../../base/retryingFs.ts';
-import { retryWhileBusy } from '../../../base/retryWhileBusy.ts';
-import { type SaveSummary, writeSaveSummary } from '../../../base/saveSummary.ts';
-import type { TaskQueue } from '../../../base/taskQueue.ts';
+import { renameSync, rmSync } from '../../../base/files/retryingFs.ts';
+import { retryWhileBusy } from '../../../base/files/retryWhileBusy.ts';
+import {
+  displacedPath,
+  listMemoryFiles,
+  pinPath,
+  temporaryPath,
+} from '../../../base/storedData/memoryFilePaths.ts';
+import { readFreeBytes } from '../../../base/storedData/readFreeBytes.ts';
+import { type SaveSummary, writeSaveSummary } from '../../../base/storedData/saveSummary.ts';
 import { codecs } from '../../../formats/compression/codecs.ts';
 import type { Disk } from '../../broker/disk.ts';
 import { LogMemory } from '../../broker/log/logMemory.ts';

@@ -1,6 +1,6 @@
 /** Reads parts of files synchronously. */
 import { closeSync, openSync, readSync } from 'node:fs';
-import { busyTimeoutMs, retryWhileBusySync } from '../../../base/retryWhileBusy.ts';
+import { busyTimeoutMs, retryWhileBusySync } from '../../../base/files/retryWhileBusy.ts';
 
 /** Closes the file again, because Windows cannot replace an open file or rename its directory. */
 export function readFileRange(path: string, position: number, length: number, target?: Buffer): Buffer {

@@ -6,7 +6,7 @@
 import { closeSync, mkdirSync, openSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { errorCode, errorMessage } from '../../../base/errors.ts';
-import { retryWhileBusySync } from '../../../base/retryWhileBusy.ts';
+import { retryWhileBusySync } from '../../../base/files/retryWhileBusy.ts';
 import type { Cluster } from '../../broker/cluster.ts';
 import { metadataDirectory } from '../../broker/storage/nodeDirectory.ts';
 import { metaPropertiesName } from '../../broker/storage/nodeFiles.ts';

@@ -6,9 +6,9 @@
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { flushDirectory, flushTree } from '../../../base/flush.ts';
-import { makeDirectory } from '../../../base/makeDirectory.ts';
-import { readdir, rename, rm, utimes, writeFile } from '../../../base/retryingFs.ts';
+import { flushDirectory, flushTree } from '../../../base/files/flush.ts';
+import { makeDirectory } from '../../../base/files/makeDirectory.ts';
+import { readdir, rename, rm, utimes, writeFile } from '../../../base/files/retryingFs.ts';
 import { randomUuid } from '../../broker/randomUuid.ts';
 import {
   metaPropertiesName,

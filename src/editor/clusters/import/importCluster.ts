@@ -7,7 +7,7 @@
 import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
 import { errorMessage } from '../../../base/errors.ts';
-import { generatedOrIdeFolders, toFolderGlob } from '../../../base/skippedFolders.ts';
+import { generatedOrIdeFolders, toFolderGlob } from '../../../base/files/skippedFolders.ts';
 import type { ClusterDraft } from '../../../services/savedClusters/clusterDraft.ts';
 import type { ImportCandidate } from '../../../services/savedClusters/import/configFile.ts';
 import { formatImportNote } from '../../../services/savedClusters/import/formatImportNote.ts';

@@ -4,7 +4,7 @@
  */
 import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
-import { decodeText, getFallbackEncoding } from '../../../base/decodeText.ts';
+import { decodeText, getFallbackEncoding } from '../../../base/text/decodeText.ts';
 import type { ImportNote } from '../../../services/savedClusters/import/clientProperties.ts';
 import {
   baseFileNames,

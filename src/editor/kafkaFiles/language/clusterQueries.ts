@@ -2,8 +2,8 @@
  * The cluster queries for completion and hover. They are read-only, and never create a topic or join a group.
  */
 
-import type { Completeness } from '../../../base/completeness.ts';
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
+import type { Completeness } from '../../../base/kafka/completeness.ts';
 import { assessLists } from '../../../client/assessLists.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { ProgressReader } from '../../../client/diagnosis/progressReader.ts';

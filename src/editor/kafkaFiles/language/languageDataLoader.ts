@@ -6,9 +6,9 @@
 
 import { relative, sep } from 'node:path';
 import * as vscode from 'vscode';
-import { DisposableStore } from '../../../base/disposable.ts';
+import { DisposableStore } from '../../../base/async/disposable.ts';
+import { generatedFolders, toFolderGlob } from '../../../base/files/skippedFolders.ts';
 import { createFormattingLocalizer } from '../../../base/formattingLocalizer.ts';
-import { generatedFolders, toFolderGlob } from '../../../base/skippedFolders.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import { explainDeniedTopics } from '../../../client/explainDeniedTopics.ts';

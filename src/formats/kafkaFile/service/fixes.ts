@@ -3,7 +3,7 @@
  * fix. For the other problems, the fix is computed from the surrounding text.
  */
 
-import { findSimilarName } from '../../../base/findSimilarName.ts';
+import { findSimilarName } from '../../../base/text/findSimilarName.ts';
 import { type KafkaFile, type KafkaFileProblem, type QuickFix, replacementFix } from '../syntax.ts';
 import type { TemplateFunctions } from '../template.ts';
 import { getCompletions } from './complete.ts';

@@ -2,7 +2,7 @@
  * Reports the variable problems that can be detected before a file runs. Offsets are relative to the file.
  */
 
-import { findSimilarName } from '../../../base/findSimilarName.ts';
+import { findSimilarName } from '../../../base/text/findSimilarName.ts';
 import { readProducerFields } from '../producerFields.ts';
 import {
   createProblem,

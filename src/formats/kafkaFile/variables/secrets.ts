@@ -1,5 +1,5 @@
 /** Determines which secrets a text uses. */
-import { isCredentialName } from '../../../base/credentialNames.ts';
+import { isCredentialName } from '../../../base/settings/credentialNames.ts';
 import { referencesIn } from './reference.ts';
 import type { RunVariables, VariableScope } from './scope.ts';
 

@@ -1,5 +1,5 @@
 /** Gives the cells of a CSV table their JSON types, from a declared type or else from the whole column. */
-import { findSimilarName } from '../../../base/findSimilarName.ts';
+import { findSimilarName } from '../../../base/text/findSimilarName.ts';
 import { type JsonNode, parseJson, stringNode, toJsonNode } from '../../schema/exactJson.ts';
 import type { SchemaField } from '../../schema/schema.ts';
 import { LineError } from '../lineError.ts';

@@ -5,8 +5,8 @@
  * A check ends at the first message that disproves its warning, so a correct filter usually costs nothing.
  */
 
-import { findSimilarName } from '../../../base/findSimilarName.ts';
-import { isObject } from '../../../base/isObject.ts';
+import { isObject } from '../../../base/json/isObject.ts';
+import { findSimilarName } from '../../../base/text/findSimilarName.ts';
 import { decodeUtf8, isReadableText } from '../bytes.ts';
 import type { StoredRecord } from '../message.ts';
 import type { FilterWarning } from './evaluationFailure.ts';

@@ -2,7 +2,7 @@
  * Decodes Protobuf without a schema, as `protoc --decode_raw` does. Field numbers replace the names. The wire
  * format does not store a field's exact type, so the most likely type is shown.
  */
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import { formatFloat, isLikelyFraction } from '../../kafkaFile/floats.ts';
 import { asBuffer, decodeLosslessText } from '../bytes.ts';
 

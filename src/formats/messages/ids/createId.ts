@@ -1,5 +1,5 @@
 /** Creates IDs that have the style of an existing ID. */
-import { isUuid } from '../../../base/isUuid.ts';
+import { isUuid } from '../../../base/text/isUuid.ts';
 
 /** Returns this many random hexadecimal digits. */
 export type RandomHex = (length: number) => string;

@@ -1,5 +1,5 @@
 /** Splits a JSON document into the items of an array, or the values that `jq` prints, one at a time. */
-import { lineNumberAt } from '../../../base/lineIndex.ts';
+import { lineNumberAt } from '../../../base/text/lineIndex.ts';
 import { findJsonError, type JsonItem, locateJsonError } from '../json/jsonDocument.ts';
 import { isJsonBytes } from '../json/jsonScanner.ts';
 import { FileSyntaxError, LineError } from '../lineError.ts';

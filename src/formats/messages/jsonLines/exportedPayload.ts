@@ -1,5 +1,5 @@
 /** Reads what an export records about a key or value that was decoded with a schema. */
-import { isObject } from '../../../base/isObject.ts';
+import { isObject } from '../../../base/json/isObject.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import { checksumFieldNames, schemaFieldNames } from './jsonLine.ts';
 import type { JsonMembers } from './readJsonLine.ts';

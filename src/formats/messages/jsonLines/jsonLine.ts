@@ -5,8 +5,8 @@
  * Text is a string, and binary data is `{"base64":"…"}`. A decoded key or value is written as JSON, together
  * with its bytes and a checksum that reveals an edit of the JSON.
  */
-import { isObject } from '../../../base/isObject.ts';
-import { tryParseJson } from '../../../base/tryParseJson.ts';
+import { isObject } from '../../../base/json/isObject.ts';
+import { tryParseJson } from '../../../base/json/tryParseJson.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import { asBuffer, decodeLosslessText } from '../bytes.ts';
 import { schemaFields } from '../decoded.ts';

@@ -2,8 +2,8 @@
  * Reads a message in the format of `jsonLine.ts` from UTF-8 bytes. Only the members that need a conversion
  * are parsed. Other keys and values share the memory of the input.
  */
-import { isObject } from '../../../base/isObject.ts';
-import { parseTime } from '../../../base/parseTime.ts';
+import { isObject } from '../../../base/json/isObject.ts';
+import { parseTime } from '../../../base/time/parseTime.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import { isDecodingOfHeader } from '../formats/headers.ts';
 import { findJsonError } from '../json/jsonDocument.ts';

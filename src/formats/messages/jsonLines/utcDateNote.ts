@@ -1,6 +1,6 @@
 /** The note about the UTC time of a timestamp in a file, if it is only a date. */
 import type { Localizer } from '../../../base/localizer.ts';
-import { differsFromLocalDate } from '../../../base/parseTime.ts';
+import { differsFromLocalDate } from '../../../base/time/parseTime.ts';
 import type { ParsedMessage } from './readJsonLine.ts';
 
 const dayMs = 86_400_000;

@@ -2,7 +2,7 @@
  * Compares a JSON value with a declared type. Unlike the validator of JSON Schema, it follows the rules of
  * deserializers: an optional field can be null, a field can have aliases, and a time can be a number.
  */
-import { findSimilarName } from '../../../base/findSimilarName.ts';
+import { findSimilarName } from '../../../base/text/findSimilarName.ts';
 import { type JsonNode, type JsonObject, printJson } from '../../schema/exactJson.ts';
 import { jsonSchemaType } from '../../schema/jsonSchema/values.ts';
 import { createRenameFix, createTypeFix, type ShapeFix, type ShapeWarning } from './compareShape.ts';

@@ -3,7 +3,7 @@
  * consumers fail, so each one is reported, with a fix where one is known.
  */
 
-import { findSimilarName } from '../../../base/findSimilarName.ts';
+import { findSimilarName } from '../../../base/text/findSimilarName.ts';
 import { decodeWithFormat } from '../../kafkaFile/formats.ts';
 import { escapeTemplate } from '../../kafkaFile/literal.ts';
 import type { ProducerText } from '../../kafkaFile/producerText.ts';

@@ -1,7 +1,8 @@
 /** Finds the PRODUCER blocks of a folder that can serve as test messages for a topic. */
-import { LineIndex } from '../../../base/lineIndex.ts';
-import { addTo } from '../../../base/multimap.ts';
-import { isTestPath, keptMessagesPath } from '../../../base/projectPaths.ts';
+
+import { addTo } from '../../../base/collections/multimap.ts';
+import { isTestPath, keptMessagesPath } from '../../../base/files/projectPaths.ts';
+import { LineIndex } from '../../../base/text/lineIndex.ts';
 import { findCutValue } from '../../kafkaFile/findCutValue.ts';
 import { findMergeConflicts, findOverlappingConflict } from '../../kafkaFile/findMergeConflicts.ts';
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';

@@ -3,7 +3,7 @@
  * treat it as a duplicate. References such as `customerId` stay, because a consumer may look them up.
  */
 
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import { escapeTemplate } from '../../kafkaFile/literal.ts';
 import type { HeaderText, ProducerText } from '../../kafkaFile/producerText.ts';
 import type { MessageText } from '../../kafkaFile/variables/scope.ts';

@@ -1,5 +1,5 @@
 /** Edits the PRODUCER blocks in the text of `test-messages.kafka`. The rest of the text never changes. */
-import { LineIndex } from '../../../base/lineIndex.ts';
+import { LineIndex } from '../../../base/text/lineIndex.ts';
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';
 import { emptyFormat, type ProducerText, writeProducerText } from '../../kafkaFile/producerText.ts';
 import { findProperty, type PositionedBlock } from '../../kafkaFile/syntax.ts';

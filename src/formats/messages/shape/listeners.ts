@@ -1,6 +1,6 @@
 /** Queries on the declared payloads of a topic, which the sample and the check share. */
-import { addTo } from '../../../base/multimap.ts';
-import { shortenPath } from '../../../base/projectPaths.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { shortenPath } from '../../../base/files/projectPaths.ts';
 import type { CodeLocation, DeclaredPayload, PayloadSchema } from './declaredPayload.ts';
 
 /** The header in which Spring's JSON serializer names the class of the value. */

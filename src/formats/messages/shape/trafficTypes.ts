@@ -1,5 +1,5 @@
 /** Recognises a message's type by a header, the schema, or a field such as `eventType`. */
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import { type DecodedSides, headerText } from '../decoded.ts';
 import type { MessageToSend } from '../message.ts';
 import { listValueFields, type TrafficType, type TypeMarker } from './topicShape.ts';

@@ -1,5 +1,5 @@
 /** Encodes scalar JSON values as Avro bytes. */
-import { isUuid } from '../../../base/isUuid.ts';
+import { isUuid } from '../../../base/text/isUuid.ts';
 import type { JsonNode } from '../exactJson.ts';
 import type { AvroWriter } from './bytes.ts';
 import { decimalBytes, normalizeNumber, parseDecimal } from './decimals.ts';

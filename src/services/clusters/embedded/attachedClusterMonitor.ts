@@ -2,7 +2,7 @@
  * Monitors a cluster that another process runs. That process sends no notification when it exits, so the
  * broker ports are polled. Polling continues while the cluster is down, because it may only be restarting.
  */
-import { isPortClosed } from '../../../base/isPortClosed.ts';
+import { isPortClosed } from '../../../base/process/isPortClosed.ts';
 import type { ClusterSecurity } from '../../../client/model.ts';
 import { findRegistry } from './probe.ts';
 

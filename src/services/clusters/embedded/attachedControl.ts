@@ -5,9 +5,9 @@
 
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { Poller } from '../../../base/async/poller.ts';
 import { errorMessage } from '../../../base/errors.ts';
-import type { LimitStatus } from '../../../base/limitStatus.ts';
-import { Poller } from '../../../base/poller.ts';
+import type { LimitStatus } from '../../../base/kafka/limitStatus.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import type { EddyControl } from '../../../client/eddyControl.ts';

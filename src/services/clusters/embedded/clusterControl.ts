@@ -1,5 +1,5 @@
 /** The functions that views can use on any local Eddy cluster, whichever process runs it. */
-import type { LimitStatus } from '../../../base/limitStatus.ts';
+import type { LimitStatus } from '../../../base/kafka/limitStatus.ts';
 import type { ClientList } from '../../../cluster/diagnosis/clientList.ts';
 import type {
   MessagePosition,

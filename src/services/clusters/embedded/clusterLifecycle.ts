@@ -1,7 +1,7 @@
 /** Runs the commands of `lifecycleTable` on the embedded cluster and its saved data, one at a time. */
 import { isDeepStrictEqual } from 'node:util';
+import { TaskQueue } from '../../../base/async/taskQueue.ts';
 import { errorMessage } from '../../../base/errors.ts';
-import { TaskQueue } from '../../../base/taskQueue.ts';
 import type { ServerOptions } from '../../../cluster/server/control.ts';
 import type { ClusterDataPaths } from './dataPaths.ts';
 import type { EmbeddedCluster, StartResult } from './embeddedCluster.ts';

@@ -5,11 +5,11 @@
 import { constants, existsSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { flushTree } from '../../../base/flush.ts';
-import { makeDirectory } from '../../../base/makeDirectory.ts';
-import { requireRoom } from '../../../base/requireRoom.ts';
-import { readdir, rename, rm, stat } from '../../../base/retryingFs.ts';
-import { retryWhileBusy } from '../../../base/retryWhileBusy.ts';
+import { flushTree } from '../../../base/files/flush.ts';
+import { makeDirectory } from '../../../base/files/makeDirectory.ts';
+import { readdir, rename, rm, stat } from '../../../base/files/retryingFs.ts';
+import { retryWhileBusy } from '../../../base/files/retryWhileBusy.ts';
+import { requireRoom } from '../../../base/storedData/requireRoom.ts';
 import { resolveDataPaths } from './dataPaths.ts';
 import { isLockedByOtherProcess, requestHandOver } from './handOver.ts';
 

@@ -1,7 +1,8 @@
 /** The texts about the size of the local cluster and its limit. Pure. */
-import { formatSize } from '../../../base/formatSize.ts';
-import type { LimitStatus } from '../../../base/limitStatus.ts';
+
+import type { LimitStatus } from '../../../base/kafka/limitStatus.ts';
 import type { Localizer } from '../../../base/localizer.ts';
+import { formatSize } from '../../../base/text/formatSize.ts';
 import { describeLosses, listFullReasons } from '../../../cluster/diagnosis/describeLimitStatus.ts';
 import type { MemoryStatus } from '../../../cluster/server/control.ts';
 

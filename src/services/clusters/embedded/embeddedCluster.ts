@@ -4,8 +4,8 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { PortDenial } from '../../../base/describePortDenial.ts';
 import { errorMessage } from '../../../base/errors.ts';
+import type { PortDenial } from '../../../base/process/describePortDenial.ts';
 import type {
   ControlRequest,
   DataConversion,

@@ -7,9 +7,9 @@
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { monotonicNow } from '../../../base/clock.ts';
-import type { Disposable } from '../../../base/disposable.ts';
-import { isRunningLocally, lockFileName, readLockHolder } from '../../../base/lockHolder.ts';
+import type { Disposable } from '../../../base/async/disposable.ts';
+import { isRunningLocally, lockFileName, readLockHolder } from '../../../base/storedData/lockHolder.ts';
+import { monotonicNow } from '../../../base/time/clock.ts';
 import type { ClusterStatus } from './clusterStatus.ts';
 
 /**

@@ -7,10 +7,10 @@
 import { createHash, randomBytes, X509Certificate } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { isReservedFileName } from '../../../base/portableFileName.ts';
-import { replaceFile } from '../../../base/replaceFile.ts';
-import { mkdir, readFile } from '../../../base/retryingFs.ts';
-import type { SecretStorage } from '../../../base/stateStorage.ts';
+import { isReservedFileName } from '../../../base/files/portableFileName.ts';
+import { replaceFile } from '../../../base/files/replaceFile.ts';
+import { mkdir, readFile } from '../../../base/files/retryingFs.ts';
+import type { SecretStorage } from '../../../base/storedData/stateStorage.ts';
 import type { CertificatePair } from '../../savedClusters/certificate.ts';
 import { usesSasl, usesTls } from '../../savedClusters/savedCluster.ts';
 import {

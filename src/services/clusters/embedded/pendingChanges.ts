@@ -1,8 +1,8 @@
 /** The differences between the cluster file and the embedded cluster, as the user reviews them. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { formatLimitedList } from '../../../base/formatLimitedList.ts';
 import type { Localizer } from '../../../base/localizer.ts';
+import { formatLimitedList } from '../../../base/text/formatLimitedList.ts';
 import { findDeletingBrokerConfigs } from '../../admin/deletingConfigs.ts';
 import type { ClusterFile } from '../../project/clusterFile.ts';
 import { formatConfigChange } from '../../project/clusterPlan.ts';

@@ -1,8 +1,8 @@
 /** Keeps Eddy's default ports away from the workspace's services. This delays the start of the cluster. */
 import { join } from 'node:path';
 import { listPortFiles, maxPortFileBytes } from '../../../analysis/workspace/files/listPortFiles.ts';
-import { isComposePath } from '../../../base/projectPaths.ts';
-import { readSmallFile } from '../../../base/readSmallFile.ts';
+import { isComposePath } from '../../../base/files/projectPaths.ts';
+import { readSmallFile } from '../../../base/files/readSmallFile.ts';
 import { fallbackPortDistance } from './serverOptions.ts';
 
 interface PortMove {

@@ -7,10 +7,10 @@
 
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { lockFileName } from '../../../base/lockHolder.ts';
-import { listMemoryFiles } from '../../../base/memoryFilePaths.ts';
-import { readSaveSummary } from '../../../base/saveSummary.ts';
-import type { StateStorage } from '../../../base/stateStorage.ts';
+import { lockFileName } from '../../../base/storedData/lockHolder.ts';
+import { listMemoryFiles } from '../../../base/storedData/memoryFilePaths.ts';
+import { readSaveSummary } from '../../../base/storedData/saveSummary.ts';
+import type { StateStorage } from '../../../base/storedData/stateStorage.ts';
 import type { ServerOptions } from '../../../cluster/server/control.ts';
 import type { ClusterDataPaths } from './dataPaths.ts';
 import { isLockedByOtherProcess } from './handOver.ts';

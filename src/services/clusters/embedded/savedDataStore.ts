@@ -5,10 +5,10 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { errorCode } from '../../../base/errors.ts';
-import { makeDirectory } from '../../../base/makeDirectory.ts';
-import { displacedPath, listMemoryFiles, pinPath } from '../../../base/memoryFilePaths.ts';
-import { readdir, rename, rm, writeFile } from '../../../base/retryingFs.ts';
-import { readSaveSummary, type SaveSummary, writeSaveSummary } from '../../../base/saveSummary.ts';
+import { makeDirectory } from '../../../base/files/makeDirectory.ts';
+import { readdir, rename, rm, writeFile } from '../../../base/files/retryingFs.ts';
+import { displacedPath, listMemoryFiles, pinPath } from '../../../base/storedData/memoryFilePaths.ts';
+import { readSaveSummary, type SaveSummary, writeSaveSummary } from '../../../base/storedData/saveSummary.ts';
 import type { DataConversion, ServerOptions } from '../../../cluster/server/control.ts';
 import { readAppliedFile, writeAppliedFile } from '../../project/appliedFile.ts';
 import { markSeeded } from '../../project/seedMarker.ts';

@@ -2,10 +2,10 @@
 
 import { join } from 'node:path';
 import { errorCode } from '../../../base/errors.ts';
-import { formatSize } from '../../../base/formatSize.ts';
+import { removeAbandonedFiles, replaceFileWith } from '../../../base/files/replaceFile.ts';
+import { mkdir, readdir, rm, stat } from '../../../base/files/retryingFs.ts';
 import type { Localizer } from '../../../base/localizer.ts';
-import { removeAbandonedFiles, replaceFileWith } from '../../../base/replaceFile.ts';
-import { mkdir, readdir, rm, stat } from '../../../base/retryingFs.ts';
+import { formatSize } from '../../../base/text/formatSize.ts';
 import { toSnapshotPath } from './dataPaths.ts';
 
 export interface StoredSnapshot {

@@ -1,8 +1,8 @@
 /** Inspects the stored data of a workspace's cluster before a start or a deletion. It changes nothing. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { lockFileName } from '../../../base/lockHolder.ts';
-import { listMemoryFiles } from '../../../base/memoryFilePaths.ts';
+import { lockFileName } from '../../../base/storedData/lockHolder.ts';
+import { listMemoryFiles } from '../../../base/storedData/memoryFilePaths.ts';
 import { type AppliedFile, readAppliedFile } from '../../project/appliedFile.ts';
 import type { ClusterDataPaths } from './dataPaths.ts';
 import { isLockedByOtherProcess } from './handOver.ts';

@@ -11,8 +11,8 @@ import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { readdir, rm, stat, utimes } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { errorCode } from '../../../base/errors.ts';
-import { rmSync } from '../../../base/retryingFs.ts';
-import type { StateStorage } from '../../../base/stateStorage.ts';
+import { rmSync } from '../../../base/files/retryingFs.ts';
+import type { StateStorage } from '../../../base/storedData/stateStorage.ts';
 import { type CopyOutcome, copyWindowFiles, type WindowFiles } from './copyWindowFiles.ts';
 import { listCandidateDirectories } from './dataPaths.ts';
 

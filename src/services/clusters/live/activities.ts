@@ -3,7 +3,7 @@
  * if its view is closed. The tree and the status bar show this list. Each feature registers its own
  * activities.
  */
-import { Emitter } from '../../../base/emitter.ts';
+import { Emitter } from '../../../base/async/emitter.ts';
 import type { GroupProtocol } from '../../../client/groups/membership.ts';
 
 export type Activity =

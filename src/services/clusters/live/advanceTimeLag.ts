@@ -1,5 +1,5 @@
 /** Advances the time lag of a group that has not been read again. */
-import { roundAgeMs } from '../../../base/duration.ts';
+import { roundAgeMs } from '../../../base/time/duration.ts';
 import type { Progress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import type { PolledGroup } from './clusterSnapshot.ts';
 

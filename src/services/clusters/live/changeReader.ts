@@ -3,8 +3,8 @@
  * keep their identity, so that views can skip them. In any doubt, it reads everything.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { hasElapsed } from '../../../base/clock.ts';
-import { defaultPollIntervalMs } from '../../../base/poller.ts';
+import { defaultPollIntervalMs } from '../../../base/async/poller.ts';
+import { hasElapsed } from '../../../base/time/clock.ts';
 import { findTopicInfo } from '../../../client/connection/metadata.ts';
 import type { ClusterInfo, PartitionOffsets } from '../../../client/model.ts';
 import { queryEddy } from '../../../client/queryEddy.ts';

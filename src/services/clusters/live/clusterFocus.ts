@@ -2,10 +2,10 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { emptyModel, type WorkspaceModel } from '../../../analysis/workspace/model/workspaceModel.ts';
-import type { Disposable } from '../../../base/disposable.ts';
-import { Emitter } from '../../../base/emitter.ts';
-import { isObject } from '../../../base/isObject.ts';
-import type { UntypedStorage } from '../../../base/stateStorage.ts';
+import type { Disposable } from '../../../base/async/disposable.ts';
+import { Emitter } from '../../../base/async/emitter.ts';
+import { isObject } from '../../../base/json/isObject.ts';
+import type { UntypedStorage } from '../../../base/storedData/stateStorage.ts';
 import type { GroupDetail, TopicInfo } from '../../../client/model.ts';
 import type { PolledGroup } from './clusterSnapshot.ts';
 import type { Demand } from './demand.ts';

@@ -3,8 +3,8 @@
  * denial, so a name is checked rarely, and only while a view shows it.
  */
 
-import { monotonicNow } from '../../../base/clock.ts';
-import { Emitter } from '../../../base/emitter.ts';
+import { Emitter } from '../../../base/async/emitter.ts';
+import { monotonicNow } from '../../../base/time/clock.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import type { TopicAccessService } from '../../../client/explainDeniedTopics.ts';
 import { validateTopicName } from '../../../formats/naming/validity.ts';

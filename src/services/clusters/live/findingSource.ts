@@ -3,7 +3,7 @@
 import type { TypeIdCheck } from '../../../analysis/workspace/control.ts';
 import type { WorkspaceModel } from '../../../analysis/workspace/model/workspaceModel.ts';
 import type { Localizer } from '../../../base/localizer.ts';
-import { matchesPattern } from '../../../base/wildcard.ts';
+import { matchesPattern } from '../../../base/text/wildcard.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import type { KnownState } from '../../../client/diagnosis/knownState.ts';
 import type { Finding } from '../../../cluster/diagnosis/rule.ts';

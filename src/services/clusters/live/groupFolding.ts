@@ -1,5 +1,5 @@
 /** Decides which groups all views fold into the row of stopped temporary groups. */
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import { needsAttention } from '../../../cluster/diagnosis/progress/needsAttention.ts';
 import { removeFailureSuffix } from '../../../formats/naming/derivedTopics.ts';
 import type { PolledGroup } from './clusterSnapshot.ts';

@@ -3,10 +3,10 @@
  * share the same snapshot. Polling stops while no view is watching.
  */
 
-import { monotonicNow, toWallTime } from '../../../base/clock.ts';
-import { type Disposable, DisposableStore } from '../../../base/disposable.ts';
-import { Emitter } from '../../../base/emitter.ts';
-import { defaultPollIntervalMs, Poller } from '../../../base/poller.ts';
+import { type Disposable, DisposableStore } from '../../../base/async/disposable.ts';
+import { Emitter } from '../../../base/async/emitter.ts';
+import { defaultPollIntervalMs, Poller } from '../../../base/async/poller.ts';
+import { monotonicNow, toWallTime } from '../../../base/time/clock.ts';
 import { forgetDenials } from '../../../client/connection/denialMemory.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import { isEddyCluster } from '../../../client/connection/metadata.ts';

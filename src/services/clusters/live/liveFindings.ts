@@ -2,11 +2,12 @@
  * Polls the findings of the selected cluster once for all views. A local cluster is always polled, so that
  * the Problems panel is current. A remote cluster is polled only while a view is watching.
  */
-import { monotonicNow } from '../../../base/clock.ts';
-import type { Disposable } from '../../../base/disposable.ts';
-import { Emitter } from '../../../base/emitter.ts';
+
+import type { Disposable } from '../../../base/async/disposable.ts';
+import { Emitter } from '../../../base/async/emitter.ts';
+import { Poller } from '../../../base/async/poller.ts';
 import { errorMessage } from '../../../base/errors.ts';
-import { Poller } from '../../../base/poller.ts';
+import { monotonicNow } from '../../../base/time/clock.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import type { ConnectReport } from '../../../client/diagnosis/connect/connectReader.ts';
 import type { DiagnosisReport } from '../../../cluster/diagnosis/report.ts';

@@ -2,8 +2,9 @@
  * Reads the long-running transactions of a cluster and the partitions that they block, for the cluster
  * snapshot.
  */
-import { hasElapsed } from '../../../base/clock.ts';
-import { type TopicPartition, toPartitionKey } from '../../../base/topicPartition.ts';
+
+import { type TopicPartition, toPartitionKey } from '../../../base/kafka/topicPartition.ts';
+import { hasElapsed } from '../../../base/time/clock.ts';
 import type { AdminService, OpenTransaction } from '../../../client/adminService.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { toKafkaError } from '../../../client/errors.ts';

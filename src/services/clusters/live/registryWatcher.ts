@@ -2,7 +2,7 @@
  * Caches the selected cluster's schema registry for the tree. The registry is not polled. It is read once per
  * connection, when the topic `_schemas` grows, and on request.
  */
-import { hasElapsed } from '../../../base/clock.ts';
+import { hasElapsed } from '../../../base/time/clock.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import {
   type RegistryAdmin,

@@ -2,7 +2,7 @@
 
 import { getValue } from '../../../analysis/workspace/model/fact.ts';
 import type { WorkspaceModel } from '../../../analysis/workspace/model/workspaceModel.ts';
-import { matchesPattern } from '../../../base/wildcard.ts';
+import { matchesPattern } from '../../../base/text/wildcard.ts';
 import type { GroupDetail, TopicInfo } from '../../../client/model.ts';
 import { findDerivedTopics, removeFailureSuffix } from '../../../formats/naming/derivedTopics.ts';
 

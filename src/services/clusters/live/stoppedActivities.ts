@@ -3,8 +3,8 @@
  * list to report which activities were stopped.
  */
 
-import type { Disposable } from '../../../base/disposable.ts';
-import type { StateStorage } from '../../../base/stateStorage.ts';
+import type { Disposable } from '../../../base/async/disposable.ts';
+import type { StateStorage } from '../../../base/storedData/stateStorage.ts';
 import type { Activities, Activity } from './activities.ts';
 
 const storageKey = 'eddy.activities';

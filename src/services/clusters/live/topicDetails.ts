@@ -1,6 +1,7 @@
 /** Reads the size and the retention of topics. */
-import { monotonicNow } from '../../../base/clock.ts';
-import { partitionKey } from '../../../base/topicPartition.ts';
+
+import { partitionKey } from '../../../base/kafka/topicPartition.ts';
+import { monotonicNow } from '../../../base/time/clock.ts';
 import type { AdminService, ConfigEntry } from '../../../client/adminService.ts';
 import { findTopicInfo } from '../../../client/connection/metadata.ts';
 import type { KafkaError } from '../../../client/errors.ts';

@@ -1,5 +1,5 @@
 /** Lays out a topic name for a terminal: one `old → new` line, with the problems and locations below it. */
-import { displayWidth, escapeUnprintable } from '../../../base/textWidth.ts';
+import { displayWidth, escapeUnprintable } from '../../../base/text/textWidth.ts';
 import type { CheckedName } from './lintReport.ts';
 
 export type TextStyle = 'red' | 'yellow' | 'cyan' | 'green' | 'dim' | 'bold' | undefined;

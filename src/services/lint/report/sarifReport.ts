@@ -5,7 +5,7 @@
 
 import { relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { containsPath } from '../../../base/containsPath.ts';
+import { containsPath } from '../../../base/files/containsPath.ts';
 import { isCompleteSuggestion } from '../../../formats/naming/check.ts';
 import type { FindingCode, FindingSeverity, NamingFinding } from '../../../formats/naming/convention.ts';
 import type { CheckedName, LintReport } from './lintReport.ts';

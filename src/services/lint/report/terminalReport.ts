@@ -4,7 +4,7 @@
  */
 import { styleText } from 'node:util';
 import { uniquePathSuffixes } from '../../../analysis/workspace/model/services.ts';
-import { escapeUnprintable } from '../../../base/textWidth.ts';
+import { escapeUnprintable } from '../../../base/text/textWidth.ts';
 import type {
   FindingCode,
   FindingLevel,

@@ -1,7 +1,7 @@
 /** Formats the report as plain text: one line per finding in the style of a compiler, and then a summary. */
 
 import type { SkippedFile, SkipReason } from '../../../analysis/workspace/files/walk.ts';
-import { escapeUnprintable } from '../../../base/textWidth.ts';
+import { escapeUnprintable } from '../../../base/text/textWidth.ts';
 import type { FindingSeverity } from '../../../formats/naming/convention.ts';
 import type { CheckedName, LintReport } from './lintReport.ts';
 

@@ -1,7 +1,7 @@
 /** Lists each topic with its publishers and listeners, for the first run in a project. */
 
 import { buildTopicMap, unknownTopics } from '../../../analysis/workspace/model/topicMap.ts';
-import { escapeUnprintable } from '../../../base/textWidth.ts';
+import { escapeUnprintable } from '../../../base/text/textWidth.ts';
 import type { ReportedUse } from './lintReport.ts';
 import type { TerminalLayout } from './nameLines.ts';
 

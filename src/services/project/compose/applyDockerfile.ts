@@ -2,7 +2,7 @@
  * Reads the Dockerfile of a Kafka image that the project builds, so that it is treated like a pulled image.
  */
 import { posix, resolve } from 'node:path';
-import { tryParseJson } from '../../../base/tryParseJson.ts';
+import { tryParseJson } from '../../../base/json/tryParseJson.ts';
 import { findBrokerImage, unknownImage } from './brokerImages.ts';
 import type { ComposeService } from './composeService.ts';
 import type { Command } from './listCommands.ts';

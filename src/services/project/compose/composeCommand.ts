@@ -1,6 +1,6 @@
 /** The command that starts the user's Compose project with the override. */
 import { dirname, join } from 'node:path';
-import { quoteArgument } from '../../../base/quoteArgument.ts';
+import { quoteArgument } from '../../../base/process/quoteArgument.ts';
 import { overridePath } from './composeOverride.ts';
 import { type ComposeService, splitWords } from './composeService.ts';
 import { findEnvFiles, readEnvFiles } from './dotEnv.ts';

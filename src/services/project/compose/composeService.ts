@@ -1,6 +1,6 @@
 /** A Compose service, with the short and long forms of each attribute converted to one form. */
 import { resolve } from 'node:path';
-import { isObject } from '../../../base/isObject.ts';
+import { isObject } from '../../../base/json/isObject.ts';
 import type { ImportNotes, ProjectFolder } from './projectFolder.ts';
 import { hideSecret, parseEnvFile, unknownText, type Variables } from './variables.ts';
 

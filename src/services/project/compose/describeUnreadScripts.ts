@@ -1,8 +1,8 @@
 /** Reports the scripts that create topics which the import could not read. It only searches their text. */
 import { basename, posix, relative, sep } from 'node:path';
-import { formatLimitedList } from '../../../base/formatLimitedList.ts';
-import { listFiles } from '../../../base/listFiles.ts';
+import { listFiles } from '../../../base/files/listFiles.ts';
 import type { Localizer } from '../../../base/localizer.ts';
+import { formatLimitedList } from '../../../base/text/formatLimitedList.ts';
 import { validateTopicName } from '../../../formats/naming/validity.ts';
 import { applyDockerfile } from './applyDockerfile.ts';
 import type { ComposeService } from './composeService.ts';

@@ -1,8 +1,8 @@
 /** Reports the Kubernetes and Terraform resources of topics. The linter reads only their names. */
 import type { TopicLocation } from '../../../analysis/workspace/model/topicMap.ts';
-import { formatLimitedList } from '../../../base/formatLimitedList.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
 import { englishLocalizer, type Localizer } from '../../../base/localizer.ts';
-import { isTestPath } from '../../../base/projectPaths.ts';
+import { formatLimitedList } from '../../../base/text/formatLimitedList.ts';
 import type { CodeTopics } from './findCodeTopics.ts';
 import { ProjectFolder } from './projectFolder.ts';
 

@@ -1,7 +1,7 @@
 /** Finds the dev containers of a project that are started with Compose. */
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { listFolder } from '../../../base/listFiles.ts';
+import { listFolder } from '../../../base/files/listFiles.ts';
 import type { ProjectFolder } from './projectFolder.ts';
 
 export interface DevContainer {

@@ -1,7 +1,7 @@
 /** The `.env` files of a Compose project, and the Compose files that they select. */
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { containsPath } from '../../../base/containsPath.ts';
+import { containsPath } from '../../../base/files/containsPath.ts';
 import type { ImportNotes, ProjectFolder } from './projectFolder.ts';
 import { findTaskCommand } from './taskCommands.ts';
 import { parseEnvFile, type Variables } from './variables.ts';

@@ -3,9 +3,9 @@
 import type { DeclaredTopic } from '../../../analysis/workspace/model/declaredTopic.ts';
 import { planTopicCreation } from '../../../analysis/workspace/model/planTopicCreation.ts';
 import { type ServiceLocation, serviceTopics } from '../../../analysis/workspace/model/topicMap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { isTestPath } from '../../../base/files/projectPaths.ts';
 import { englishLocalizer, type Localizer } from '../../../base/localizer.ts';
-import { addTo } from '../../../base/multimap.ts';
-import { isTestPath } from '../../../base/projectPaths.ts';
 import { isHiddenTopic, isStreamsTopic } from '../../../formats/naming/derivedTopics.ts';
 import { findCollidingName } from '../../../formats/naming/validity.ts';
 import type { ConfigChecks } from '../checkFileConfigs.ts';

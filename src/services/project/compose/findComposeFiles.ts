@@ -1,8 +1,8 @@
 /** Finds the Compose files of a project that have a Kafka broker. */
 import { basename, dirname, join, resolve } from 'node:path';
-import { listFiles, listFolder } from '../../../base/listFiles.ts';
+import { listFiles, listFolder } from '../../../base/files/listFiles.ts';
+import { buildFolders, containerFolders, packageFolders } from '../../../base/files/skippedFolders.ts';
 import { englishLocalizer, type Localizer } from '../../../base/localizer.ts';
-import { buildFolders, containerFolders, packageFolders } from '../../../base/skippedFolders.ts';
 import { findFileList } from './dotEnv.ts';
 import { defaultNames, developmentName, isProductionName, testName } from './fileNames.ts';
 import { loadProject } from './loadServices.ts';

@@ -1,8 +1,8 @@
 /** Loads the services of Compose files, with their variables, anchors, `include` and `extends` resolved. */
 import { dirname, join, resolve } from 'node:path';
 import type * as Yaml from 'yaml';
-import { describeYamlError } from '../../../base/describeYamlError.ts';
-import { isObject } from '../../../base/isObject.ts';
+import { isObject } from '../../../base/json/isObject.ts';
+import { describeYamlError } from '../../savedClusters/import/describeYamlError.ts';
 import {
   type Attributes,
   asAttributes,

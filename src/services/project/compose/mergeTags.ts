@@ -1,6 +1,6 @@
 /** The tags `!reset` and `!override`, with which a Compose file discards values of earlier files. */
 import type * as Yaml from 'yaml';
-import { isObject } from '../../../base/isObject.ts';
+import { isObject } from '../../../base/json/isObject.ts';
 import { asAttributes } from './composeService.ts';
 
 /** The keys that lead to a value. */

@@ -1,6 +1,6 @@
 /** Reads the configuration files that a service mounts from the project. */
 import { basename } from 'node:path';
-import { listFiles } from '../../../base/listFiles.ts';
+import { listFiles } from '../../../base/files/listFiles.ts';
 import type { ComposeService } from './composeService.ts';
 import type { ProjectFolder } from './projectFolder.ts';
 

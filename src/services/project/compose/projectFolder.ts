@@ -4,9 +4,9 @@
 
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
-import { containsPath } from '../../../base/containsPath.ts';
-import { decodeText } from '../../../base/decodeText.ts';
+import { containsPath } from '../../../base/files/containsPath.ts';
 import { englishLocalizer, type LocalizableText, type Localizer } from '../../../base/localizer.ts';
+import { decodeText } from '../../../base/text/decodeText.ts';
 
 const maxFileBytes = 1024 * 1024;
 const maxTotalBytes = 32 * maxFileBytes;

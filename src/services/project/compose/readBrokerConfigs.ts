@@ -1,6 +1,6 @@
 /** Reads the settings of a broker from its variables, files and command line, by Kafka's config names. */
 import { posix } from 'node:path';
-import { parseProperties } from '../../../base/properties.ts';
+import { parseProperties } from '../../../base/settings/properties.ts';
 import {
   type BrokerImage,
   redpandaImage,

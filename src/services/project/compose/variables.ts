@@ -1,5 +1,5 @@
 /** Variables as Compose resolves them: `.env` files, and `${NAME:-default}` in values. */
-import { isCredentialName } from '../../../base/credentialNames.ts';
+import { isCredentialName } from '../../../base/settings/credentialNames.ts';
 import { ComposeError } from './projectFolder.ts';
 
 /**

@@ -2,7 +2,7 @@
  * Fetches the start or end offsets of topics. A partial response is an error, because a missing partition
  * could hide a message.
  */
-import { retry } from '../../../base/retry.ts';
+import { retry } from '../../../base/async/retry.ts';
 import type { Isolation } from '../../../client/adminService.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { KafkaError, localError } from '../../../client/errors.ts';

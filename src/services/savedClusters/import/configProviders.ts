@@ -4,8 +4,8 @@
  */
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { decodeValidText } from '../../../base/decodeText.ts';
-import { parseProperties } from '../../../base/properties.ts';
+import { parseProperties } from '../../../base/settings/properties.ts';
+import { decodeValidText } from '../../../base/text/decodeText.ts';
 import { candidatePaths, type FileSearchPaths } from './locateFiles.ts';
 import type { ClientSettings, ConfigDocument } from './settings.ts';
 

@@ -1,5 +1,5 @@
 /** Imports one cluster of a configuration file with its registry, and prompts for undefined placeholders. */
-import { isCredentialName } from '../../../base/credentialNames.ts';
+import { isCredentialName } from '../../../base/settings/credentialNames.ts';
 import { type ImportedCluster, type ImportNote, importCluster, isConnectionKey } from './clientProperties.ts';
 import type { ImportCandidate } from './configFile.ts';
 import { readProviderValues } from './configProviders.ts';

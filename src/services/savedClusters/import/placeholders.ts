@@ -5,8 +5,8 @@
  * many teams fill them in during deployment.
  */
 
-import { type Placeholder, parsePlaceholder } from '../../../base/parsePlaceholder.ts';
-import { relaxSpelling } from '../../../base/settingKeys.ts';
+import { type Placeholder, parsePlaceholder } from '../../../base/settings/parsePlaceholder.ts';
+import { relaxSpelling } from '../../../base/settings/settingKeys.ts';
 import { listProviders } from './configProviders.ts';
 import type { ClientSettings, ConfigDocument, SettingValue } from './settings.ts';
 

@@ -1,5 +1,5 @@
 /** Reads a `.properties` file as Spring documents, with the line number of each value. It does no I/O. */
-import { parseProperties } from '../../../base/properties.ts';
+import { parseProperties } from '../../../base/settings/properties.ts';
 import type { ConfigDocument, ConfigFile, SettingValue } from './settings.ts';
 
 /** Returns at least one document. */

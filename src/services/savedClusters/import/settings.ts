@@ -1,5 +1,5 @@
 /** The types for settings before and after their placeholders are resolved. */
-import type { TextEncoding } from '../../../base/textEncoding.ts';
+import type { TextEncoding } from '../../../base/text/textEncoding.ts';
 
 /** Setting values by key, without their source locations. */
 export type ClientSettings = ReadonlyMap<string, string>;

@@ -8,8 +8,8 @@ import {
   matchesProfiles,
   profileCombinations,
 } from '../../../analysis/workspace/settings/profiles.ts';
-import { addTo } from '../../../base/multimap.ts';
-import { relaxSpelling } from '../../../base/settingKeys.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { relaxSpelling } from '../../../base/settings/settingKeys.ts';
 import { isRegistryKey, registryUrlKey } from './importRegistry.ts';
 import { writeJaas } from './jaas.ts';
 import { normalizeKeyword } from './oddValues.ts';

@@ -1,9 +1,9 @@
 /** Flattens YAML to settings as Spring does: `a: {b: [c, d]}` becomes `a.b = c,d`. */
 
 import type { ErrorCode, Document as YamlDocument } from 'yaml';
-import { describeYamlError } from '../../../base/describeYamlError.ts';
 import { englishLocalizer, type LocalizableText } from '../../../base/localizer.ts';
-import { flattenSettings, type SettingChildren } from '../../../base/settingKeys.ts';
+import { flattenSettings, type SettingChildren } from '../../../base/settings/settingKeys.ts';
+import { describeYamlError } from './describeYamlError.ts';
 import type { ConfigDocument, ConfigFile, SettingValue } from './settings.ts';
 
 /** Mapping keys and list indexes. */

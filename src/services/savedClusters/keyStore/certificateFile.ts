@@ -4,8 +4,8 @@
  */
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
-import { decodeText } from '../../../base/decodeText.ts';
 import type { Localizer } from '../../../base/localizer.ts';
+import { decodeText } from '../../../base/text/decodeText.ts';
 
 const maxMebibytes = 4;
 

@@ -4,7 +4,7 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { toMonotonic } from '../../../base/clock.ts';
+import { toMonotonic } from '../../../base/time/clock.ts';
 import type { AdminService, QuorumInfo } from '../../../client/adminService.ts';
 import type { Fault } from '../../../cluster/server/control.ts';
 import { ClientWatcher } from '../../../services/clusters/embedded/clientWatcher.ts';

@@ -1,6 +1,6 @@
 /** Builds the state of the quorum and the brokers for the Cluster view. */
 
-import { partitionKey } from '../../../base/topicPartition.ts';
+import { partitionKey } from '../../../base/kafka/topicPartition.ts';
 import type { PartitionReassignmentInfo, QuorumInfo, QuorumReplica } from '../../../client/adminService.ts';
 import type { ClusterInfo, PartitionInfo } from '../../../client/model.ts';
 import type { Fault, NodeStatus } from '../../../cluster/server/control.ts';

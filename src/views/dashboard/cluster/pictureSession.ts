@@ -2,8 +2,9 @@
  * Collects the input of the Cluster view's picture. The group comes from the snapshot that all views share,
  * so a coordinator that is down delays nothing, and a shared cluster receives only scheduled requests.
  */
-import { toMonotonic } from '../../../base/clock.ts';
+
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
+import { toMonotonic } from '../../../base/time/clock.ts';
 import type { PartitionOffsets, TopicInfo } from '../../../client/model.ts';
 import { type ClientList, isPublisherConnected } from '../../../cluster/diagnosis/clientList.ts';
 import type { ClusterControl } from '../../../services/clusters/embedded/clusterControl.ts';

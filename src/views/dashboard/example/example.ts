@@ -4,10 +4,10 @@
  * Code.
  */
 
-import { exampleGroup } from '../../../base/eddyIds.ts';
-import { Emitter } from '../../../base/emitter.ts';
+import { Emitter } from '../../../base/async/emitter.ts';
+import { exampleGroup } from '../../../base/kafka/eddyIds.ts';
 import { englishLocalizer } from '../../../base/localizer.ts';
-import type { UntypedStorage } from '../../../base/stateStorage.ts';
+import type { UntypedStorage } from '../../../base/storedData/stateStorage.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { deletePracticeGroup } from '../../../client/groups/deleteGroup.ts';
 import { PublishSchedule } from '../../../client/produce/publishSchedule.ts';

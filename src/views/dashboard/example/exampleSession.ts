@@ -1,7 +1,7 @@
 /**
  * The host side of the example's status strip, the bar in the dashboard that shows and controls the example.
  */
-import type { Disposable } from '../../../base/disposable.ts';
+import type { Disposable } from '../../../base/async/disposable.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import type { Example } from './example.ts';
 import { type ExampleAction, exampleRequest } from './exampleProtocol.ts';

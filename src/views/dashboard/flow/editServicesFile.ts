@@ -12,8 +12,8 @@ import {
 import { dirname, join } from 'node:path';
 import { parseServicesFile } from '../../../analysis/workspace/model/parseServicesFile.ts';
 import { type ServicesFile, servicesFilePath } from '../../../analysis/workspace/model/servicesFile.ts';
-import { decodeValidText } from '../../../base/decodeText.ts';
-import { replaceFileSync } from '../../../base/replaceFile.ts';
+import { replaceFileSync } from '../../../base/files/replaceFile.ts';
+import { decodeValidText } from '../../../base/text/decodeText.ts';
 
 interface EditableFile {
   readonly file: string;

@@ -4,7 +4,7 @@ import type { AssignmentModel } from '../../../analysis/workspace/model/assignme
 import type { DeclaredTopic } from '../../../analysis/workspace/model/declaredTopic.ts';
 import type { SourceLine } from '../../../analysis/workspace/model/fact.ts';
 import type { WorkspaceIndex } from '../../../analysis/workspace/workspaceIndex.ts';
-import type { Disposable } from '../../../base/disposable.ts';
+import type { Disposable } from '../../../base/async/disposable.ts';
 import type { FlowInput } from '../../../services/flow/flowInput.ts';
 
 export interface FlowCode

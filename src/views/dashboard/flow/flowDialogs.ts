@@ -1,5 +1,5 @@
 /** The dialogs of the Flow view: the confirmation of new topics, and the choice of the code to open. */
-import { formatLimitedList } from '../../../base/formatLimitedList.ts';
+import { formatLimitedList } from '../../../base/text/formatLimitedList.ts';
 import type { NewTopic } from '../../../client/model.ts';
 import type { ProjectFlowCode } from '../dashboardInputs.ts';
 import type { ClusterChoices } from '../dashboardProtocol.ts';

@@ -10,7 +10,7 @@ import {
 } from '../../../analysis/workspace/model/assignment.ts';
 import type { Claim } from '../../../analysis/workspace/model/claim.ts';
 import { describeScanGap } from '../../../analysis/workspace/model/scanGap.ts';
-import type { Disposable } from '../../../base/disposable.ts';
+import type { Disposable } from '../../../base/async/disposable.ts';
 import { describeConnectGap } from '../../../client/diagnosis/connect/connectGap.ts';
 import { HistoryReader } from '../../../client/history/historyReader.ts';
 import type { GroupDetail, TopicInfo } from '../../../client/model.ts';

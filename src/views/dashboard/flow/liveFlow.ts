@@ -3,11 +3,11 @@
  * `eddy ui`. It polls and records only a local Eddy cluster, and sends no request to a remote one.
  */
 
+import { DisposableStore } from '../../../base/async/disposable.ts';
+import { Emitter } from '../../../base/async/emitter.ts';
+import { Poller } from '../../../base/async/poller.ts';
 import { ChangeDetector } from '../../../base/changeDetector.ts';
-import { DisposableStore } from '../../../base/disposable.ts';
-import { Emitter } from '../../../base/emitter.ts';
 import { errorMessage } from '../../../base/errors.ts';
-import { Poller } from '../../../base/poller.ts';
 import { isStale } from '../../../services/clusters/live/clusterSnapshot.ts';
 import { listViewInputs } from '../../../services/clusters/live/listViewInputs.ts';
 import type { LiveCluster, WatchedCluster } from '../../../services/clusters/live/liveCluster.ts';

@@ -1,12 +1,12 @@
 /** Stores the observations of all projects in one file, which the editor's windows and `eddy ui` share. */
 import { dirname, join } from 'node:path';
 import * as z from 'zod/mini';
+import { TaskQueue } from '../../../base/async/taskQueue.ts';
 import { errorMessage } from '../../../base/errors.ts';
-import { makeDirectory } from '../../../base/makeDirectory.ts';
-import { readSmallFile } from '../../../base/readSmallFile.ts';
-import { replaceFile } from '../../../base/replaceFile.ts';
-import { stat } from '../../../base/retryingFs.ts';
-import { TaskQueue } from '../../../base/taskQueue.ts';
+import { makeDirectory } from '../../../base/files/makeDirectory.ts';
+import { readSmallFile } from '../../../base/files/readSmallFile.ts';
+import { replaceFile } from '../../../base/files/replaceFile.ts';
+import { stat } from '../../../base/files/retryingFs.ts';
 import { omitExpired } from '../../../services/flow/memory/mergeObservations.ts';
 import type { Observation } from '../../../services/flow/memory/observation.ts';
 

@@ -1,6 +1,6 @@
 /** Reads the publishers and group members of an Eddy cluster, without the numbers that change constantly. */
 
-import { hasElapsed } from '../../../base/clock.ts';
+import { hasElapsed } from '../../../base/time/clock.ts';
 import type { GroupDetail, TopicInfo } from '../../../client/model.ts';
 import { isEddyClientId } from '../../../cluster/diagnosis/clientFamily.ts';
 import { fullReadIntervalMs } from '../../../services/clusters/live/changeReader.ts';

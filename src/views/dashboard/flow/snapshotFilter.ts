@@ -1,6 +1,6 @@
 /** Skips the polls that cannot change the graph of Flow. */
 import { isDeepStrictEqual } from 'node:util';
-import { hasElapsed } from '../../../base/clock.ts';
+import { hasElapsed } from '../../../base/time/clock.ts';
 import type { ClusterSnapshot, PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
 
 interface FlowPoll {

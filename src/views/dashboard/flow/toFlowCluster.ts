@@ -1,6 +1,6 @@
 /** Converts the polled state of a cluster into the input of the flow graph. */
 
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import { assessLists, isDeniedGroup } from '../../../client/assessLists.ts';
 import { findOutage } from '../../../client/findOutage.ts';
 import type { MemberProcess } from '../../../cluster/diagnosis/connections/clientProcess.ts';

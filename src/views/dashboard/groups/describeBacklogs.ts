@@ -1,7 +1,7 @@
 /** Measures the last two backlogs in a lag history, so that the user can compare runs of a load test. */
 
+import { sum } from '../../../base/collections/sum.ts';
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
-import { sum } from '../../../base/sum.ts';
 import { isGap, type LagSample } from './lagHistory.ts';
 
 const minMessages = 100;

@@ -1,5 +1,5 @@
 /** Fills the lag history of a group on one topic, or on all its topics. */
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import type { GroupDetail, PartitionOffsets, TopicInfo } from '../../../client/model.ts';
 import { queryEddy } from '../../../client/queryEddy.ts';

@@ -3,7 +3,7 @@
  * and rebalances. Each rebalance has its old and new generation, and the members that joined or left.
  */
 
-import { toClientId } from '../../../base/toClientId.ts';
+import { toClientId } from '../../../base/kafka/toClientId.ts';
 import { shortClientId } from '../../../client/groups/members.ts';
 import type { GroupEvent as CoordinatorEvent } from '../../../cluster/server/control.ts';
 import type { GroupTimelineEvent } from '../../../services/clusters/embedded/clusterEvents.ts';

@@ -4,8 +4,8 @@
  */
 
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
-import { isPracticeClientId } from '../../../base/practiceClientId.ts';
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import { isPracticeClientId } from '../../../base/kafka/practiceClientId.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { defaultSessionTimeoutMs } from '../../../client/consume/groupReader.ts';
 import { listUnsubscribedTopics } from '../../../client/groups/groupsOfTopic.ts';
 import { assignMemberNames, isRemovable } from '../../../client/groups/members.ts';

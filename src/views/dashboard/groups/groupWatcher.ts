@@ -4,7 +4,7 @@
  * decides when to poll.
  */
 
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import type { ConfigEntry } from '../../../client/adminService.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';

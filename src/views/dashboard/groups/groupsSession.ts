@@ -1,9 +1,9 @@
 /** The host side of the Groups view. Samples the watched group and controls the practice consumers. */
 
-import { type Disposable, DisposableStore } from '../../../base/disposable.ts';
-import { exampleGroup } from '../../../base/eddyIds.ts';
+import { type Disposable, DisposableStore } from '../../../base/async/disposable.ts';
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
-import { isPracticeClientId } from '../../../base/practiceClientId.ts';
+import { exampleGroup } from '../../../base/kafka/eddyIds.ts';
+import { isPracticeClientId } from '../../../base/kafka/practiceClientId.ts';
 import { getDenialMemory } from '../../../client/connection/denialMemory.ts';
 import { listDeadLetterTopics } from '../../../client/diagnosis/latestDeadLetter.ts';
 import { toKafkaError } from '../../../client/errors.ts';

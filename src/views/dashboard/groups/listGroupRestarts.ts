@@ -1,6 +1,6 @@
 /** Finds the restarts of applications in the embedded cluster's events, for the chart and the timeline. */
-import { addTo } from '../../../base/multimap.ts';
-import { toClientId } from '../../../base/toClientId.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import { toClientId } from '../../../base/kafka/toClientId.ts';
 import { shortClientId } from '../../../client/groups/members.ts';
 import type { ClusterEvent, GroupEvent } from '../../../cluster/server/control.ts';
 import type { ProgramNames } from '../../../services/flow/programNames.ts';

@@ -4,9 +4,9 @@
  * and stops them.
  */
 
-import { Emitter } from '../../../base/emitter.ts';
-import { practiceClientId } from '../../../base/practiceClientId.ts';
-import { TaskQueue } from '../../../base/taskQueue.ts';
+import { Emitter } from '../../../base/async/emitter.ts';
+import { TaskQueue } from '../../../base/async/taskQueue.ts';
+import { practiceClientId } from '../../../base/kafka/practiceClientId.ts';
 import type {
   PracticeConsumer,
   ProcessedRange,

@@ -1,8 +1,8 @@
 /** Prompts for the new position of a group in Reset Offsets. */
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
-import { parseOffset } from '../../../base/parseOffset.ts';
-import { parseTimeField } from '../../../base/parseTime.ts';
-import { findTimeProblem } from '../../../base/pastedTime.ts';
+import { parseOffset } from '../../../base/kafka/parseOffset.ts';
+import { parseTimeField } from '../../../base/time/parseTime.ts';
+import { findTimeProblem } from '../../../base/time/pastedTime.ts';
 import type { ResetTarget } from '../../../client/groups/offsetReset.ts';
 import type { HostDialogs, InputMessage, PickItem } from '../host/dashboardHost.ts';
 import { mapStepResult, promptStep, promptText, type StepHeader, type StepResult } from '../host/wizard.ts';

@@ -2,7 +2,7 @@
  * Joins the samples of several topics into one sample. Each partition has a fixed index in the arrays, so the
  * history remains valid when the group gains or loses a topic.
  */
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { formatPartition } from '../../../cluster/diagnosis/clusterState.ts';
 import { getSampleStepMs, type LagSample } from './lagHistory.ts';
 

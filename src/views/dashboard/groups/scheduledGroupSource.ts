@@ -1,5 +1,5 @@
 /** Supplies the watched group of a shared cluster from the scheduler's snapshot. */
-import { hasElapsed } from '../../../base/clock.ts';
+import { hasElapsed } from '../../../base/time/clock.ts';
 import type { PartitionOffsets } from '../../../client/model.ts';
 import { listFreshOffsets, type PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
 import type { LiveCluster } from '../../../services/clusters/live/liveCluster.ts';

@@ -1,6 +1,6 @@
 /** Collects the offsets, the progress, the owners and the rates of each partition that the view shows. */
-import { addTo } from '../../../base/multimap.ts';
-import type { TopicPartition } from '../../../base/topicPartition.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import type { GroupDetail, GroupPartition, TopicInfo } from '../../../client/model.ts';
 import { formatPartition } from '../../../cluster/diagnosis/clusterState.ts';
 import type { PartitionProgress } from '../../../cluster/diagnosis/progress/groupProgress.ts';

@@ -1,6 +1,6 @@
 /** The confirmation of every skip, and the dialog that skips the message of a finding or a group. */
 import type { Localizer } from '../../../base/localizer.ts';
-import { escapeUnprintable, truncateToWidth } from '../../../base/textWidth.ts';
+import { escapeUnprintable, truncateToWidth } from '../../../base/text/textWidth.ts';
 import { prefixClusterName } from '../../../client/clusterName.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { createGroupPlan } from '../../../client/groups/groupPlan.ts';

@@ -1,5 +1,5 @@
 /** Splits a group's description by topic in a single pass, because a group can read hundreds of topics. */
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import type { GroupDetail, GroupPartition } from '../../../client/model.ts';
 import type { PartitionProgress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 

@@ -4,7 +4,7 @@
  * closes.
  */
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
-import type { UntypedStorage } from '../../../base/stateStorage.ts';
+import type { UntypedStorage } from '../../../base/storedData/stateStorage.ts';
 import type { CodeLocation } from '../../../formats/messages/shape/declaredPayload.ts';
 import type { Translations } from '../dashboardProtocol.ts';
 

@@ -1,6 +1,6 @@
 /** The dialog for the patterns of the focus. It counts the matches while the user types. */
 import type { Localizer } from '../../../base/localizer.ts';
-import { matchesPattern } from '../../../base/wildcard.ts';
+import { matchesPattern } from '../../../base/text/wildcard.ts';
 import { assessLists } from '../../../client/assessLists.ts';
 import type { ClusterSnapshot } from '../../../services/clusters/live/clusterSnapshot.ts';
 import type { LiveCluster } from '../../../services/clusters/live/liveCluster.ts';

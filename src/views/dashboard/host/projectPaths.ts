@@ -1,7 +1,7 @@
 /** Relates an absolute path to the root folders of the project. */
 
 import { basename, relative, sep } from 'node:path';
-import { containsPath } from '../../../base/containsPath.ts';
+import { containsPath } from '../../../base/files/containsPath.ts';
 
 /** Returns the innermost folder that contains the file. */
 export function findRootFolder(folders: readonly string[], file: string): string | undefined {

@@ -1,6 +1,6 @@
 /** Sends dead letters back to their original topics, and marks those that were sent. */
 
-import type { UntypedStorage } from '../../../base/stateStorage.ts';
+import type { UntypedStorage } from '../../../base/storedData/stateStorage.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { DashboardFrame } from '../viewSession.ts';
 import { createTargetFinder } from './createTargetFinder.ts';

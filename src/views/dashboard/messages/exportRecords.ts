@@ -1,7 +1,7 @@
 /** Writes records as JSON or CSV in chunks, so that the whole output is never in memory. */
 
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
-import { tryParseJson } from '../../../base/tryParseJson.ts';
+import { tryParseJson } from '../../../base/json/tryParseJson.ts';
 import { withoutGuesses } from '../../../client/formats/withoutGuesses.ts';
 import { decodeLosslessText } from '../../../formats/messages/bytes.ts';
 import {

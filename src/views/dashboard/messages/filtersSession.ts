@@ -1,6 +1,6 @@
 /** The host side of saved and recent filters. Stores them per topic and prompts the user to pick one. */
 
-import type { UntypedStorage } from '../../../base/stateStorage.ts';
+import type { UntypedStorage } from '../../../base/storedData/stateStorage.ts';
 import { compileFilter } from '../../../formats/messages/filter/filter.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import { type FiltersRequest, filtersRequest } from './filtersProtocol.ts';

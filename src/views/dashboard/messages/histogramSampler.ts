@@ -4,8 +4,8 @@
  * the topic is unchanged. `histogramRange.ts` finds the time range.
  */
 
-import { hasElapsed } from '../../../base/clock.ts';
-import { mapConcurrently } from '../../../base/mapConcurrently.ts';
+import { mapConcurrently } from '../../../base/async/mapConcurrently.ts';
+import { hasElapsed } from '../../../base/time/clock.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import type { PartitionOffsets } from '../../../client/model.ts';
 import { bucketBoundaries, chooseBucketMs, countPerBucket } from '../../../formats/messages/buckets.ts';

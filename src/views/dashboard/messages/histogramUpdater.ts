@@ -1,5 +1,5 @@
 /** Keeps the webview's histogram up to date. Runs at most one query at a time. */
-import { hasElapsed } from '../../../base/clock.ts';
+import { hasElapsed } from '../../../base/time/clock.ts';
 import { toKafkaError } from '../../../client/errors.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { DashboardFrame, SessionConnection } from '../viewSession.ts';

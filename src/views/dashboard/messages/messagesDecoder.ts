@@ -1,5 +1,5 @@
 /** Decodes the records of the Messages view with the schemas and formats of their topics. */
-import type { Disposable } from '../../../base/disposable.ts';
+import type { Disposable } from '../../../base/async/disposable.ts';
 import { decodeByTopic } from '../../../client/formats/decodeByTopic.ts';
 import type { RecordDecoder } from '../../../client/formats/recordDecoder.ts';
 import type { InspectedPayload } from '../../../client/schemas/schemaDecoder.ts';

@@ -2,7 +2,7 @@
  * The messages that the host sends to the Messages view. The view's requests are in `messagesRequests.ts`.
  */
 
-import type { Completeness } from '../../../base/completeness.ts';
+import type { Completeness } from '../../../base/kafka/completeness.ts';
 import type { Removal } from '../../../cluster/diagnosis/describeRemoval.ts';
 import type { TimeRange } from '../../../formats/messages/buckets.ts';
 import type { SchemaInfo } from '../../../formats/messages/decoded.ts';

@@ -7,8 +7,8 @@
  * uncommitted records, the remaining offsets and all new records are read with read_uncommitted.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isTopicList } from '../../../base/topicList.ts';
-import { type TopicPartition, toPartitionKey } from '../../../base/topicPartition.ts';
+import { isTopicList } from '../../../base/kafka/topicList.ts';
+import { type TopicPartition, toPartitionKey } from '../../../base/kafka/topicPartition.ts';
 import type { OpenTransactions, ReadHandlers, Reading } from '../../../client/clusterService.ts';
 import { type KafkaError, toKafkaError } from '../../../client/errors.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';

@@ -3,8 +3,8 @@
  * rows to the webview. It reads from the topics only while the view is active.
  */
 
-import { toMonotonic } from '../../../base/clock.ts';
-import type { Disposable } from '../../../base/disposable.ts';
+import type { Disposable } from '../../../base/async/disposable.ts';
+import { toMonotonic } from '../../../base/time/clock.ts';
 import type { RecordField } from '../../../client/schemas/topicChoices.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import { isSameRecord, type RecordList, recordOrders } from '../../../formats/messages/recordList.ts';

@@ -3,8 +3,8 @@
  * missing topics, adds new ones that match, and starts again if a topic was recreated.
  */
 
-import { TaskQueue } from '../../../base/taskQueue.ts';
-import { toPartitionKey } from '../../../base/topicPartition.ts';
+import { TaskQueue } from '../../../base/async/taskQueue.ts';
+import { toPartitionKey } from '../../../base/kafka/topicPartition.ts';
 import { inForeground } from '../../../client/connection/inBackground.ts';
 import { findTopicInfo } from '../../../client/connection/metadata.ts';
 import { findRemoval } from '../../../client/consume/findRemoval.ts';

@@ -1,6 +1,6 @@
 /** Fetches the offsets at which reading starts and ends in each partition. */
 
-import { type TopicPartition, toPartitionKey } from '../../../base/topicPartition.ts';
+import { type TopicPartition, toPartitionKey } from '../../../base/kafka/topicPartition.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import type { PartitionOffsets } from '../../../client/model.ts';
 

@@ -1,7 +1,7 @@
 /** Looks up the topics of a query in the cluster metadata. */
-import { isTopicList, splitTopicList } from '../../../base/topicList.ts';
-import type { TopicPartition } from '../../../base/topicPartition.ts';
-import { isPattern } from '../../../base/wildcard.ts';
+import { isTopicList, splitTopicList } from '../../../base/kafka/topicList.ts';
+import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
+import { isPattern } from '../../../base/text/wildcard.ts';
 import { selectTopics } from '../../../client/consume/selectTopics.ts';
 import type { ClusterInfo, TopicInfo } from '../../../client/model.ts';
 import type { TopicMatches } from './messagesProtocol.ts';

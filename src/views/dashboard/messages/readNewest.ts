@@ -3,7 +3,7 @@
  * time, until it has enough.
  */
 
-import { toPartitionKey } from '../../../base/topicPartition.ts';
+import { toPartitionKey } from '../../../base/kafka/topicPartition.ts';
 import type { OpenTransactions } from '../../../client/clusterService.ts';
 import type { BoundedRange } from '../../../client/consume/readRanges.ts';
 import { type RecordStamp, TailReadPlanner } from '../../../client/consume/tailReadPlanner.ts';

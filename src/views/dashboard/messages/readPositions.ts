@@ -1,6 +1,6 @@
 /** Tracks where reading starts, continues and ends in each partition of a query. */
 
-import { type TopicPartition, toPartitionKey } from '../../../base/topicPartition.ts';
+import { type TopicPartition, toPartitionKey } from '../../../base/kafka/topicPartition.ts';
 import type { ReadRange } from '../../../client/clusterService.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { MessagesFrom } from './messagesRequests.ts';

@@ -1,6 +1,6 @@
 /** Splits offset ranges into read steps, each with one isolation level. */
 
-import { toPartitionKey } from '../../../base/topicPartition.ts';
+import { toPartitionKey } from '../../../base/kafka/topicPartition.ts';
 import type { Isolation } from '../../../client/adminService.ts';
 import type { OpenTransactions, ReadRange } from '../../../client/clusterService.ts';
 import type { BoundedRange } from '../../../client/consume/readRanges.ts';

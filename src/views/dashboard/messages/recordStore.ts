@@ -4,8 +4,8 @@
  * time slices, so that the event loop is not blocked.
  */
 
-import { forEachInSlices } from '../../../base/slices.ts';
-import { TaskQueue } from '../../../base/taskQueue.ts';
+import { forEachInSlices } from '../../../base/async/slices.ts';
+import { TaskQueue } from '../../../base/async/taskQueue.ts';
 import type { RecordTest } from '../../../formats/messages/filter/filter.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import {

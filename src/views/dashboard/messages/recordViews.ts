@@ -1,6 +1,6 @@
 /** Converts a record for the webview, either into a table row or into its full details. */
 
-import { escapeLength, unescapePrintable } from '../../../base/printableEscapes.ts';
+import { escapeLength, unescapePrintable } from '../../../base/text/printableEscapes.ts';
 import {
   decodeUtf8,
   formatHex,

@@ -1,5 +1,5 @@
 /** Connects the histogram to the query of the Messages view. */
-import { isTopicList } from '../../../base/topicList.ts';
+import { isTopicList } from '../../../base/kafka/topicList.ts';
 import type { HistogramUpdater } from './histogramUpdater.ts';
 import { MessagesReader } from './messagesReader.ts';
 import type { MessagesSource } from './messagesSource.ts';

@@ -1,6 +1,6 @@
 /** Removes the messages that the brokers have deleted from the Messages view. */
 
-import { toPartitionKey } from '../../../base/topicPartition.ts';
+import { toPartitionKey } from '../../../base/kafka/topicPartition.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import type { PartitionOffsets } from '../../../client/model.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';

@@ -1,5 +1,5 @@
 /** Selects the text around the first match of each row, or else around its first relevant field. */
-import { escapeLength, unescapePrintable } from '../../../base/printableEscapes.ts';
+import { escapeLength, unescapePrintable } from '../../../base/text/printableEscapes.ts';
 import { decodeUtf8 } from '../../../formats/messages/bytes.ts';
 import { decodedText, headerText } from '../../../formats/messages/decoded.ts';
 import type { FieldReference } from '../../../formats/messages/filter/fieldReferences.ts';

@@ -1,6 +1,6 @@
 /** Runs an export: prompts for the scope and the file, writes the records, and reports the result. */
 import { errorMessage } from '../../../base/errors.ts';
-import { isTopicList } from '../../../base/topicList.ts';
+import { isTopicList } from '../../../base/kafka/topicList.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import { type ExportFormat, type ExportTarget, ExportWriter, writeRecords } from './exportRecords.ts';
 import type { MessagesActionResult } from './messagesProtocol.ts';

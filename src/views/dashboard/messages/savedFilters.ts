@@ -3,7 +3,7 @@
  * Unnamed filters are limited to the few most recent ones.
  */
 import * as z from 'zod/mini';
-import type { UntypedStorage } from '../../../base/stateStorage.ts';
+import type { UntypedStorage } from '../../../base/storedData/stateStorage.ts';
 import { type Infer, text } from '../requestSchema.ts';
 import type { MessageFilter } from './messagesProtocol.ts';
 import { messagesFilter } from './messagesRequests.ts';

@@ -4,7 +4,7 @@
  */
 
 import { randomUUID } from 'node:crypto';
-import type { Completeness } from '../../../base/completeness.ts';
+import type { Completeness } from '../../../base/kafka/completeness.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import { getClusterName } from '../../../client/clusterName.ts';
 import { toRedeliveryMessage } from '../../../formats/messages/deadLetters/deadLetter.ts';

@@ -1,8 +1,8 @@
 /** Stores which dead letters were sent back, so that a reload or another tab does not deliver them again. */
 
 import * as z from 'zod/mini';
-import { addTo } from '../../../base/multimap.ts';
-import type { UntypedStorage } from '../../../base/stateStorage.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
+import type { UntypedStorage } from '../../../base/storedData/stateStorage.ts';
 import type { ClusterInfo } from '../../../client/model.ts';
 import { findSpan, mergeSpans, replaceSpan } from '../../../cluster/diagnosis/history/spans.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';

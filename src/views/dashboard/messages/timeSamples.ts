@@ -3,7 +3,7 @@
  * timestamps, which are cached. This is needed after a record with a timestamp far in the future, because
  * Kafka's lookup by time cannot find the records that follow it.
  */
-import { mapConcurrently } from '../../../base/mapConcurrently.ts';
+import { mapConcurrently } from '../../../base/async/mapConcurrently.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { MessageReadClient } from './partitionBounds.ts';
 

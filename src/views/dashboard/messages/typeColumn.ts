@@ -1,5 +1,5 @@
 /** The column with each message's type. It appears when a topic has several types, and then stays. */
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { TrafficType } from '../../../formats/messages/shape/topicShape.ts';
 import {

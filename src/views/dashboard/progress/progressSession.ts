@@ -3,7 +3,7 @@
  * dashboard is hidden, because the user must leave the dashboard to stop the consumers.
  */
 
-import type { Disposable } from '../../../base/disposable.ts';
+import type { Disposable } from '../../../base/async/disposable.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { toKafkaError } from '../../../client/errors.ts';

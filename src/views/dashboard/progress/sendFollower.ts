@@ -2,8 +2,8 @@
  * Follows the sends of the publish history on the selected cluster, with or without a dashboard. It uses the
  * groups that `LiveCluster` polls, and keeps it polling while the newest action has no final outcome.
  */
-import { type Disposable, DisposableStore } from '../../../base/disposable.ts';
-import { Emitter } from '../../../base/emitter.ts';
+import { type Disposable, DisposableStore } from '../../../base/async/disposable.ts';
+import { Emitter } from '../../../base/async/emitter.ts';
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import { HistoryReader } from '../../../client/history/historyReader.ts';
 import type { GroupDetail, PartitionOffset } from '../../../client/model.ts';

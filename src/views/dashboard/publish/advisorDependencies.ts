@@ -1,5 +1,5 @@
 /** The services that `DraftAdvisor` needs from its host. */
-import type { Disposable } from '../../../base/disposable.ts';
+import type { Disposable } from '../../../base/async/disposable.ts';
 import type { RecordDecoder } from '../../../client/formats/recordDecoder.ts';
 import type { TemplateFunctions } from '../../../formats/kafkaFile/template.ts';
 import type { CodeLocation, TopicPayloads } from '../../../formats/messages/shape/declaredPayload.ts';

@@ -1,6 +1,6 @@
 /** Validates a file, or its start, in the publish pipeline, with progress and cancellation. */
 
-import { monotonicNow } from '../../../base/clock.ts';
+import { monotonicNow } from '../../../base/time/clock.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import type { PayloadEncoders } from '../../../client/produce/encoding/payloadEncoders.ts';
 import type { LineMessage } from '../../../client/produce/input/messageReader.ts';

@@ -4,7 +4,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { Disposable } from '../../../base/disposable.ts';
+import type { Disposable } from '../../../base/async/disposable.ts';
 import { loadTopicShape } from '../../../client/formats/loadTopicShape.ts';
 import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
 import { isTemplate, planProducerText } from '../../../formats/kafkaFile/producerText.ts';

@@ -1,6 +1,6 @@
 /** Provides the values of the form's IDs: for a suggestion, after a send or a choice, and for each copy. */
 
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import { isTemplate } from '../../../formats/kafkaFile/producerText.ts';
 import type { MessageText } from '../../../formats/kafkaFile/variables/scope.ts';
 import { isRenewable } from '../../../formats/messages/ids/createId.ts';

@@ -1,7 +1,7 @@
 /** The options of the file preview. They match the options of `eddy publish`. */
 
 import type { Localizer } from '../../../base/localizer.ts';
-import { commonEncodings, getEncodingName, type TextEncoding } from '../../../base/textEncoding.ts';
+import { commonEncodings, getEncodingName, type TextEncoding } from '../../../base/text/textEncoding.ts';
 import type { TextReading } from '../../../client/produce/input/inputEncoding.ts';
 import { decodeUtf8 } from '../../../formats/messages/bytes.ts';
 import { parseSeparator } from '../../../formats/messages/csv/csvText.ts';

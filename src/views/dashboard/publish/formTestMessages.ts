@@ -1,5 +1,5 @@
 /** Runs the Publish form's actions on test messages, and updates the form afterwards. */
-import { keptMessagesPath } from '../../../base/projectPaths.ts';
+import { keptMessagesPath } from '../../../base/files/projectPaths.ts';
 import type { SavedMessage } from '../../../formats/messages/shape/declaredPayload.ts';
 import { listMessageTypes } from '../../../formats/messages/shape/messageTypes.ts';
 import type { Draft } from '../dashboardProtocol.ts';

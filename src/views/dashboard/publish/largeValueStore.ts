@@ -4,9 +4,9 @@
  */
 
 import { dirname } from 'node:path';
-import { replaceFile } from '../../../base/replaceFile.ts';
-import { mkdir, readFile, rm } from '../../../base/retryingFs.ts';
-import { TaskQueue } from '../../../base/taskQueue.ts';
+import { TaskQueue } from '../../../base/async/taskQueue.ts';
+import { replaceFile } from '../../../base/files/replaceFile.ts';
+import { mkdir, readFile, rm } from '../../../base/files/retryingFs.ts';
 
 export interface LargeValueStore {
   /** Returns the stored value, or an empty string if there is none. */

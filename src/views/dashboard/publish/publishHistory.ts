@@ -1,5 +1,5 @@
 /** The results of all ways of sending, by cluster. It exists even if no dashboard is open. */
-import { Emitter } from '../../../base/emitter.ts';
+import { Emitter } from '../../../base/async/emitter.ts';
 import type { ClusterProfile } from '../../../client/model.ts';
 import type { PublishResult } from './publishProtocol.ts';
 

@@ -2,7 +2,7 @@
  * The host side of the Publish view. Inspects the form, publishes messages, and keeps the publish history.
  */
 
-import type { Disposable } from '../../../base/disposable.ts';
+import type { Disposable } from '../../../base/async/disposable.ts';
 import { toKafkaError } from '../../../client/errors.ts';
 import { followTopic, type SendSettings } from '../../../client/produce/send/sendSettings.ts';
 import { fetchTopicLimits, type TopicLimits } from '../../../client/produce/stages/topicLimits.ts';

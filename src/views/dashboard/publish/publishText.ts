@@ -1,7 +1,7 @@
 /** Publishes the text of an editor, saved or not, through the reader and the pipeline of a file. */
 
 import { buffer } from 'node:stream/consumers';
-import type { TextEncoding } from '../../../base/textEncoding.ts';
+import type { TextEncoding } from '../../../base/text/textEncoding.ts';
 import { getClusterName } from '../../../client/clusterName.ts';
 import {
   EncodingError,

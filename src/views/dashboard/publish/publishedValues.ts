@@ -1,5 +1,5 @@
 /** The last value that the form has published to each topic. The value editor completes its fields. */
-import { BoundedMap } from '../../../base/boundedMap.ts';
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import { inferFields } from '../../../formats/kafkaFile/service/looseJson.ts';
 import type { Draft } from './publishRequests.ts';

@@ -3,7 +3,7 @@
  */
 
 import { basename } from 'node:path';
-import { formatLimitedList } from '../../../base/formatLimitedList.ts';
+import { formatLimitedList } from '../../../base/text/formatLimitedList.ts';
 import { prefixClusterName } from '../../../client/clusterName.ts';
 import type { ClusterProfile } from '../../../client/model.ts';
 import { linkSource, registerSource } from '../../../client/schemas/registerSource.ts';

@@ -1,5 +1,5 @@
 /** Replaces the suggested IDs of a draft, and retains the user's input. The webview uses it too. */
-import { addTo } from '../../../base/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import { isSameId, listPlaces, type PlaceChange, writePlaces } from '../../../formats/messages/ids/places.ts';
 import type { Draft, PlacedId } from './publishRequests.ts';
 

@@ -1,6 +1,6 @@
 /** Creates the history entry of a send that does not come from the form. Create it when the send starts. */
 import { randomUUID } from 'node:crypto';
-import { monotonicNow, toWallTime } from '../../../base/clock.ts';
+import { monotonicNow, toWallTime } from '../../../base/time/clock.ts';
 import type { SentRecord } from '../../../client/model.ts';
 import { SentOffsets } from '../../../client/produce/send/sentOffsets.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';

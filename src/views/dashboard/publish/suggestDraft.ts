@@ -6,7 +6,7 @@
 
 import { basename } from 'node:path';
 import type { Localizer } from '../../../base/localizer.ts';
-import { shortenNames } from '../../../base/shortenNames.ts';
+import { shortenNames } from '../../../base/text/shortenNames.ts';
 import type { PayloadEncoder } from '../../../client/produce/encoding/payloadEncoders.ts';
 import type { TopicEncoder } from '../../../client/schemas/encoder.ts';
 import { emptyText } from '../../../formats/kafkaFile/producerText.ts';

@@ -1,7 +1,7 @@
 /** The prompts and notifications for test messages, which Messages and the Publish form share. */
 import { errorMessage } from '../../../base/errors.ts';
+import { keptMessagesPath } from '../../../base/files/projectPaths.ts';
 import type { Localizer } from '../../../base/localizer.ts';
-import { keptMessagesPath } from '../../../base/projectPaths.ts';
 import { type ProducerText, writeProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import type { SavedMessage } from '../../../formats/messages/shape/declaredPayload.ts';
 import { getDisplayName, getKeptLabel } from '../../../formats/messages/shape/keptMessage.ts';

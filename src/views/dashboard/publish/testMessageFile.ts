@@ -1,10 +1,10 @@
 /** Adds, updates, renames and removes the test messages in a folder's `test-messages.kafka`. */
 import { lstat } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
+import { TaskQueue } from '../../../base/async/taskQueue.ts';
+import { keptMessagesPath } from '../../../base/files/projectPaths.ts';
+import { readFile, writeFile } from '../../../base/files/retryingFs.ts';
 import type { Localizer } from '../../../base/localizer.ts';
-import { keptMessagesPath } from '../../../base/projectPaths.ts';
-import { readFile, writeFile } from '../../../base/retryingFs.ts';
-import { TaskQueue } from '../../../base/taskQueue.ts';
 import { readFormat } from '../../../formats/kafkaFile/formats.ts';
 import {
   type ProducerText,

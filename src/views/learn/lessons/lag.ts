@@ -1,7 +1,7 @@
 /** Lesson 3: lag grows while messages arrive faster than they are read. */
 
+import { sum } from '../../../base/collections/sum.ts';
 import type { Localizer } from '../../../base/localizer.ts';
-import { sum } from '../../../base/sum.ts';
 import {
   type Lesson,
   type LessonAction,

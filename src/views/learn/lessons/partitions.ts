@@ -1,7 +1,7 @@
 /** Lesson 1: a topic consists of several logs, each with its own offsets. */
 
+import { sum } from '../../../base/collections/sum.ts';
 import type { Localizer } from '../../../base/localizer.ts';
-import { sum } from '../../../base/sum.ts';
 import {
   type Lesson,
   type LessonAction,

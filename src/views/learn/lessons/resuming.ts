@@ -3,8 +3,8 @@
  * again.
  */
 
+import { sum } from '../../../base/collections/sum.ts';
 import type { Localizer } from '../../../base/localizer.ts';
-import { sum } from '../../../base/sum.ts';
 import {
   type Lesson,
   type LessonAction,

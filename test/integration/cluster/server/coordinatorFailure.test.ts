@@ -1,6 +1,6 @@
 /** Tests that a closed connection counts as an outage of the coordinator only if that broker is down. */
 import assert from 'node:assert/strict';
-import { isToolClientId } from '../../../../src/base/eddyIds.ts';
+import { isToolClientId } from '../../../../src/base/kafka/eddyIds.ts';
 import { eventually } from '../../../conformance/support.ts';
 import { useFolderFixture } from '../../cli/ui/folderFixture.ts';
 

@@ -1,7 +1,7 @@
 /** Drives the lessons on a real cluster of its own, with the same parts as the editor. */
 import assert from 'node:assert/strict';
-import { Emitter } from '../../../../src/base/emitter.ts';
-import { every } from '../../../../src/base/every.ts';
+import { Emitter } from '../../../../src/base/async/emitter.ts';
+import { every } from '../../../../src/base/async/every.ts';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { startPracticeConsumer } from '../../../../src/client/consume/practiceConsumer.ts';

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
-import { sum } from '../../../../src/base/sum.ts';
+import { sum } from '../../../../src/base/collections/sum.ts';
 import { startPracticeConsumer } from '../../../../src/client/consume/practiceConsumer.ts';
 import { deletePracticeTopics } from '../../../../src/services/admin/topicDeletion.ts';
 import { learnGroup, learnTopic } from '../../../../src/views/learn/lesson.ts';

@@ -1,7 +1,7 @@
 /** Plays the situations of the client table. The duration of a pause is part of its situation. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { TaskQueue } from '../../../../src/base/taskQueue.ts';
+import { TaskQueue } from '../../../../src/base/async/taskQueue.ts';
 import type { Cell, Recording, SituationName } from '../../../unit/cluster/diagnosis/table/recording.ts';
 import { ServiceRun } from '../serviceRun.ts';
 import type { Service } from '../sorters.ts';

@@ -4,8 +4,8 @@ import { chmodSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import iconv from 'iconv-lite';
-import { encodeText } from '../../../../src/base/decodeText.ts';
-import type { TextEncoding } from '../../../../src/base/textEncoding.ts';
+import { encodeText } from '../../../../src/base/text/decodeText.ts';
+import type { TextEncoding } from '../../../../src/base/text/textEncoding.ts';
 import { TestFolder } from '../../analysis/workspace/testFolder.ts';
 import { renameIn } from './renameIn.ts';
 

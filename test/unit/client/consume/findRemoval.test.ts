@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import type { RemovalCause } from '../../../../src/base/removalCause.ts';
 import { findRemoval } from '../../../../src/client/consume/findRemoval.ts';
 import { describeRemoval } from '../../../../src/cluster/diagnosis/describeRemoval.ts';
+import type { RemovalCause } from '../../../../src/cluster/removalCause.ts';
 
 function explain(...ranges: [low: number, high: number, cause?: RemovalCause][]): string | undefined {
   const partitions = ranges.map(([low, high, cause], partition) => {

@@ -1,6 +1,7 @@
 /** A cluster state that tests of diagnosis rules edit directly, and a runner for one rule. */
+
+import type { TopicPartition } from '../../../../src/base/kafka/topicPartition.ts';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import type { TopicPartition } from '../../../../src/base/topicPartition.ts';
 import { type ClientFamily, getClientFamily } from '../../../../src/cluster/diagnosis/clientFamily.ts';
 import {
   type ClusterState,

@@ -1,6 +1,6 @@
 /** Tests when the alarm fires, with a cluster that has a deadline every 10 ms. */
 import assert from 'node:assert/strict';
-import { Clock } from '../../../../src/base/clock.ts';
+import { Clock } from '../../../../src/base/time/clock.ts';
 import { Alarm } from '../../../../src/cluster/server/alarm.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 

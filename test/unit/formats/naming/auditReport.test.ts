@@ -1,8 +1,8 @@
 /** Tests the Markdown report and the CSV and JSON exports of a naming audit. */
 
 import assert from 'node:assert/strict';
-import type { Completeness } from '../../../../src/base/completeness.ts';
 import { createFormattingLocalizer } from '../../../../src/base/formattingLocalizer.ts';
+import type { Completeness } from '../../../../src/base/kafka/completeness.ts';
 import { englishLocalizer as l10n } from '../../../../src/base/localizer.ts';
 import { auditNames, type NamingAudit } from '../../../../src/formats/naming/audit.ts';
 import { exportAudit } from '../../../../src/formats/naming/auditExport.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { basename } from 'node:path';
 import { Ajv } from 'ajv';
 import { generateJsonSchemas } from '../../../../scripts/jsonSchemas.ts';
-import { isObject } from '../../../../src/base/isObject.ts';
+import { isObject } from '../../../../src/base/json/isObject.ts';
 import { parseJson } from '../../../../src/formats/schema/exactJson.ts';
 import {
   boolean,

@@ -1,6 +1,6 @@
 /** Tests that a secret stays with its cluster and its environments file, and when it is prompted for. */
 import assert from 'node:assert/strict';
-import type { SecretStorage } from '../../../../src/base/stateStorage.ts';
+import type { SecretStorage } from '../../../../src/base/storedData/stateStorage.ts';
 import { parseKafkaFile } from '../../../../src/formats/kafkaFile/parse.ts';
 import {
   type ClusterEnvironment,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { setImmediate as settle } from 'node:timers/promises';
-import { Emitter } from '../../../../src/base/emitter.ts';
+import { Emitter } from '../../../../src/base/async/emitter.ts';
 import { DashboardPoller } from '../../../../src/views/dashboard/dashboardPoller.ts';
 import { createDeferred, type Deferred } from '../../deferred.ts';
 

@@ -1,7 +1,7 @@
 /** An in-memory fake cluster with the operations that the dashboard sessions use. */
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { TopicPartition } from '../../../../src/base/topicPartition.ts';
+import type { TopicPartition } from '../../../../src/base/kafka/topicPartition.ts';
 import type {
   AdminService,
   Isolation,

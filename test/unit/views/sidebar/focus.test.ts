@@ -1,7 +1,7 @@
 /** Tests the focus on a large remote cluster, and the rows and the demand that follow from it. */
 import assert from 'node:assert/strict';
 import { buildWorkspaceModel, emptyModel } from '../../../../src/analysis/workspace/model/workspaceModel.ts';
-import { Emitter } from '../../../../src/base/emitter.ts';
+import { Emitter } from '../../../../src/base/async/emitter.ts';
 import { describePolledUsage } from '../../../../src/editor/kafkaFiles/language/clusterQueries.ts';
 import { ClusterFocus, createMemorySources } from '../../../../src/services/clusters/live/clusterFocus.ts';
 import type { PolledGroup } from '../../../../src/services/clusters/live/clusterSnapshot.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { exampleGroup } from '../../../../src/base/eddyIds.ts';
+import { exampleGroup } from '../../../../src/base/kafka/eddyIds.ts';
 import { learnGroup } from '../../../../src/views/learn/lesson.ts';
 import { isPracticeGroup } from '../../../../webview/groups/practiceVisibility.ts';
 

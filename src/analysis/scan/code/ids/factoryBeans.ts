@@ -1,6 +1,6 @@
 /** Reads the Spring beans from which a listener gets its default group. */
-import { addTo } from '../../../../base/multimap.ts';
-import { partitionPoint } from '../../../../base/partitionPoint.ts';
+import { addTo } from '../../../../base/collections/multimap.ts';
+import { partitionPoint } from '../../../../base/collections/partitionPoint.ts';
 import { type CodeValue, toCodeValue } from '../codeValue.ts';
 import { ExactEvaluator } from '../exact/exactEvaluator.ts';
 import { type Frame, toText } from '../exact/exactValue.ts';

@@ -2,10 +2,11 @@
  * Finds the IDs that a program sets, and connects them with its listeners and publishers. An ID that another
  * file supplies becomes a sink, as a topic name does.
  */
-import { LineIndex } from '../../../../base/lineIndex.ts';
-import { addTo } from '../../../../base/multimap.ts';
-import { partitionPoint } from '../../../../base/partitionPoint.ts';
-import { isTestPath } from '../../../../base/projectPaths.ts';
+
+import { addTo } from '../../../../base/collections/multimap.ts';
+import { partitionPoint } from '../../../../base/collections/partitionPoint.ts';
+import { isTestPath } from '../../../../base/files/projectPaths.ts';
+import { LineIndex } from '../../../../base/text/lineIndex.ts';
 import { type CodeValue, readCodeValue } from '../codeValue.ts';
 import { type Call, type Expression, expressionText, simpleName } from '../program.ts';
 import type { OpenFile } from '../resolve/openFile.ts';

@@ -1,6 +1,6 @@
 /** Finds the Spring listener methods that cannot acknowledge their messages. */
-import { addTo } from '../../../../base/multimap.ts';
-import { partitionPoint } from '../../../../base/partitionPoint.ts';
+import { addTo } from '../../../../base/collections/multimap.ts';
+import { partitionPoint } from '../../../../base/collections/partitionPoint.ts';
 import { type Declaration, type Program, simpleTypeName } from '../program.ts';
 
 /** The method never uses its `Acknowledgment` parameter, or it has none. */

@@ -2,7 +2,7 @@
  * Resolves the symbols that a file uses but that are declared in other files. Also records what each lookup
  * depends on.
  */
-import { addTo } from '../../../../base/multimap.ts';
+import { addTo } from '../../../../base/collections/multimap.ts';
 import { selfReference } from '../callPatterns.ts';
 import {
   type Argument,

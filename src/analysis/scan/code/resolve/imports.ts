@@ -3,7 +3,7 @@
  * between languages, but a module is always a file path or a package name, optionally followed by symbol
  * names.
  */
-import { nearestFiles } from '../../../../base/projectPaths.ts';
+import { nearestFiles } from '../../../../base/files/projectPaths.ts';
 import type { Import } from '../program.ts';
 import { type LanguageFamily, type Outline, toModuleParts } from './outline.ts';
 

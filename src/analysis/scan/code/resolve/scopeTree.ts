@@ -3,7 +3,7 @@
  * tree finds the scopes around an offset. This stays fast even if many functions have a variable of the same
  * name.
  */
-import { partitionPoint } from '../../../../base/partitionPoint.ts';
+import { partitionPoint } from '../../../../base/collections/partitionPoint.ts';
 
 interface Range {
   readonly from: number;

@@ -2,7 +2,7 @@
  * The declarations of one name in a file, indexed by scope and by class. The same query returns the same
  * array, so callers can use it as a cache key.
  */
-import { partitionPoint } from '../../../../base/partitionPoint.ts';
+import { partitionPoint } from '../../../../base/collections/partitionPoint.ts';
 import type { Declaration } from '../program.ts';
 import { type Scope, ScopeTree } from './scopeTree.ts';
 

@@ -3,7 +3,7 @@
  * sites pass to a parameter.
  */
 
-import { addTo } from '../../../../base/multimap.ts';
+import { addTo } from '../../../../base/collections/multimap.ts';
 import { addCall, moduleReference, putCall, selfReference } from '../callPatterns.ts';
 import {
   type Argument,

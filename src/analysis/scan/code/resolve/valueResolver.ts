@@ -4,7 +4,7 @@
  * does not declare.
  */
 
-import { addTo } from '../../../../base/multimap.ts';
+import { addTo } from '../../../../base/collections/multimap.ts';
 import { collectionType, pairFactory, selfReference } from '../callPatterns.ts';
 import {
   type Call,

@@ -1,5 +1,5 @@
 /** Finds the code that runs before and after a statement such as `if (failed) topic += "-dlq"`. */
-import { partitionPoint } from '../../../../base/partitionPoint.ts';
+import { partitionPoint } from '../../../../base/collections/partitionPoint.ts';
 import type { AppendFlow } from '../program.ts';
 import type { SyntaxNode } from './syntaxNode.ts';
 

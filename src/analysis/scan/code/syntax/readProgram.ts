@@ -1,6 +1,6 @@
 /** Builds a `Program` in one traversal of a syntax tree, using the readers of its language. */
 
-import { addTo } from '../../../../base/multimap.ts';
+import { addTo } from '../../../../base/collections/multimap.ts';
 import type { SyntaxTree } from '../../syntaxTree.ts';
 import { addCall, putCall, selfReference } from '../callPatterns.ts';
 import {

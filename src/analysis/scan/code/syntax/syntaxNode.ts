@@ -1,7 +1,7 @@
 /**
  * A node of a syntax tree, for the syntax readers. Objects for punctuation nodes are created only on demand.
  */
-import { partitionPoint } from '../../../../base/partitionPoint.ts';
+import { partitionPoint } from '../../../../base/collections/partitionPoint.ts';
 import { nodeColumn, nodeRowLength, type SyntaxTree } from '../../syntaxTree.ts';
 import type { Expression } from '../program.ts';
 

@@ -3,7 +3,7 @@
  * the handler or the type comes from a caller, it runs the callers instead.
  */
 
-import { isTestPath } from '../../../../base/projectPaths.ts';
+import { isTestPath } from '../../../../base/files/projectPaths.ts';
 import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import type { Sources } from '../dynamic/sources.ts';
 import type { PayloadSite, TopicSite } from '../payloadType.ts';

@@ -3,8 +3,8 @@
  * code. Setters and constructor arguments are translated to the properties that have the same effect.
  */
 
-import { isTestPath } from '../../../../base/projectPaths.ts';
-import { relaxKey } from '../../../../base/settingKeys.ts';
+import { isTestPath } from '../../../../base/files/projectPaths.ts';
+import { relaxKey } from '../../../../base/settings/settingKeys.ts';
 import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
 import { type Annotation, findAnnotation, listValues } from './annotations.ts';
 import { evaluateText } from './evaluateText.ts';

@@ -2,7 +2,7 @@
  * Describes the messages of a Spring Cloud Stream binding or a MicroProfile channel. Their topic is in a
  * configuration file, and only the name of the binding leads to the code.
  */
-import { relaxKey } from '../../../../base/settingKeys.ts';
+import { relaxKey } from '../../../../base/settings/settingKeys.ts';
 import type { PayloadSite, TopicSite } from '../payloadType.ts';
 import { type Annotated, findAnnotation, hasAnnotation, listValues } from './annotations.ts';
 import { type ClientProperties, getSerializerClass } from './clientProperties.ts';

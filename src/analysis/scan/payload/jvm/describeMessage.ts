@@ -1,8 +1,8 @@
 /** Combines the type of a message with the client's settings into the result of the reader. */
 
-import { findSerializerFormat } from '../../../../base/clientConfig.ts';
 import type { PayloadSite, PayloadType, TopicSite } from '../payloadType.ts';
 import type { ClassIndex } from './classIndex.ts';
+import { findSerializerFormat } from './clientConfig.ts';
 import { type ClientProperties, getSerializerClass } from './clientProperties.ts';
 import { findAvroSchemaFile } from './findAvroSchemaFile.ts';
 import { findListenerTypeId, findPublisherTypeId, usesSpringJson } from './findTypeId.ts';

@@ -1,7 +1,11 @@
 /**
  * Determines the header `__TypeId__` that a Spring listener resolves to a class, or that a publisher sends.
  */
-import { isTrustedType, parseTypeSettings, type TypeSettings } from '../../../../base/springTypeSettings.ts';
+import {
+  isTrustedType,
+  parseTypeSettings,
+  type TypeSettings,
+} from '../../../../base/settings/springTypeSettings.ts';
 import type { DeclaredTypeId } from '../../../../formats/messages/shape/declaredPayload.ts';
 import { type ClientProperties, getSerializerClass, unknownValue } from './clientProperties.ts';
 

@@ -1,5 +1,5 @@
 /** Finds the type of a listener's or a publisher's message in Java and Kotlin. */
-import { LineIndex } from '../../../../base/lineIndex.ts';
+import { LineIndex } from '../../../../base/text/lineIndex.ts';
 import type { PayloadLanguage, PayloadSite, SourceWorkspace, TopicSite } from '../payloadType.ts';
 import { ClassIndex } from './classIndex.ts';
 import { describeAcceptedMessages } from './describeAcceptedMessages.ts';

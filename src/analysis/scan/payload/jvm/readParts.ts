@@ -1,9 +1,10 @@
 /** Reads the key and the headers that a listener's parameters require. */
-import { findSerializerFormat } from '../../../../base/clientConfig.ts';
+
 import type { PartType, PayloadSite } from '../payloadType.ts';
 import { findAnnotation, getWord, hasAnnotation, listValues } from './annotations.ts';
 import { listPattern } from './builtinTypes.ts';
 import type { ClassIndex } from './classIndex.ts';
+import { findSerializerFormat } from './clientConfig.ts';
 import { evaluateText } from './evaluateText.ts';
 import { getCode, listCalls } from './expressions.ts';
 import { JsonBinder } from './jsonBinder.ts';

@@ -1,6 +1,6 @@
 /** The settings and classes of the Maven or Gradle module that contains a site. */
 
-import { isTestPath } from '../../../../base/projectPaths.ts';
+import { isTestPath } from '../../../../base/files/projectPaths.ts';
 import type { SiteSettings, SourceWorkspace, TopicSite } from '../payloadType.ts';
 import { listValues, readAnnotation } from './annotations.ts';
 import { ClassIndex } from './classIndex.ts';

@@ -1,7 +1,7 @@
 /** Resolves a module specifier to a file: relative paths, `tsconfig.json` aliases and workspace packages. */
 
 import { parse } from 'jsonc-parser';
-import { nearestFiles } from '../../../../base/projectPaths.ts';
+import { nearestFiles } from '../../../../base/files/projectPaths.ts';
 import { joinPath, listFolders } from '../dynamic/sources.ts';
 import type { SourceWorkspace } from '../payloadType.ts';
 

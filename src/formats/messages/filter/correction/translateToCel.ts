@@ -2,7 +2,7 @@
  * Translates an expression that mixes CEL with SQL or JavaScript. It parses the whole text, because replacing
  * words would change strings, and the precedence of `not` and `between`.
  */
-import { findSimilarName } from '../../../../base/findSimilarName.ts';
+import { findSimilarName } from '../../../../base/text/findSimilarName.ts';
 import { formatFieldPath } from '../fieldPath.ts';
 import {
   formatComparedTerm,

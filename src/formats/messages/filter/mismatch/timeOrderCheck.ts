@@ -1,6 +1,6 @@
 /** Finds the comparisons that order two times as text, although their notations do not sort that way. */
-import { parseTime } from '../../../../base/parseTime.ts';
-import { expandCompactTime } from '../../../../base/pastedTime.ts';
+import { parseTime } from '../../../../base/time/parseTime.ts';
+import { expandCompactTime } from '../../../../base/time/pastedTime.ts';
 import type { StoredRecord } from '../../message.ts';
 import type { FilterWarning } from '../evaluationFailure.ts';
 import { compileExpression } from '../expression.ts';

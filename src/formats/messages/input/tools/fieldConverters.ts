@@ -3,7 +3,7 @@
  * so that `readJsonLine` reports it.
  */
 import { isUtf8 } from 'node:buffer';
-import { isObject } from '../../../../base/isObject.ts';
+import { isObject } from '../../../../base/json/isObject.ts';
 import { decodeLosslessText } from '../../bytes.ts';
 import { isJson } from '../../json/jsonDocument.ts';
 import { RawJson } from '../../json/rawJson.ts';

@@ -1,5 +1,5 @@
 /** Retains the groups of a shared cluster, and reads those that are due. */
-import { toWallTime } from '../../../../base/clock.ts';
+import { toWallTime } from '../../../../base/time/clock.ts';
 import { isDeniedGroup } from '../../../../client/assessLists.ts';
 import type { ClusterService } from '../../../../client/clusterService.ts';
 import type { GroupState, ListedGroup } from '../../../../client/groups/groups.ts';

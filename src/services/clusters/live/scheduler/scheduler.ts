@@ -1,6 +1,7 @@
 /** Polls a shared cluster for the data that views declare, within a budget of requests and bytes. */
-import { monotonicNow, toWallTime } from '../../../../base/clock.ts';
-import { defaultPollIntervalMs } from '../../../../base/poller.ts';
+
+import { defaultPollIntervalMs } from '../../../../base/async/poller.ts';
+import { monotonicNow, toWallTime } from '../../../../base/time/clock.ts';
 import type { ClusterService } from '../../../../client/clusterService.ts';
 import { findPartitionInfo, findTopicInfo } from '../../../../client/connection/metadata.ts';
 import { getNetworkUsage, type NetworkUsage } from '../../../../client/connection/networkUsage.ts';

@@ -1,7 +1,7 @@
 /** Posts the histories of the selected message, and of the visible rows or the steps of a trace. */
 
+import { Poller } from '../../../../base/async/poller.ts';
 import { errorMessage } from '../../../../base/errors.ts';
-import { Poller } from '../../../../base/poller.ts';
 import { inBackground } from '../../../../client/connection/inBackground.ts';
 import { toRanges } from '../../../../client/consume/partitionSpans.ts';
 import { readsTopic } from '../../../../client/groups/groupsOfTopic.ts';

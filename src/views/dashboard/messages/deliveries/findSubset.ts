@@ -1,6 +1,6 @@
 /** Finds the offsets of the exceptional messages, or of those that a group has yet to commit. */
 
-import { toPartitionKey } from '../../../../base/topicPartition.ts';
+import { toPartitionKey } from '../../../../base/kafka/topicPartition.ts';
 import { toRanges } from '../../../../client/consume/partitionSpans.ts';
 import type { BoundedRange } from '../../../../client/consume/readRanges.ts';
 import { KafkaError } from '../../../../client/errors.ts';

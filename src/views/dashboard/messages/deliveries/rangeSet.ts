@@ -1,6 +1,6 @@
 /** A set of offsets in several partitions. */
 
-import { type TopicPartition, toPartitionKey } from '../../../../base/topicPartition.ts';
+import { type TopicPartition, toPartitionKey } from '../../../../base/kafka/topicPartition.ts';
 import { toPartitionSpans, toRanges } from '../../../../client/consume/partitionSpans.ts';
 import type { BoundedRange } from '../../../../client/consume/readRanges.ts';
 import type { PartitionOffset } from '../../../../client/model.ts';

@@ -3,8 +3,8 @@
  * the subset at any time, so the reader polls its offsets, and fetches only those that are new in it.
  */
 
-import { TaskQueue } from '../../../../base/taskQueue.ts';
-import { type TopicPartition, toPartitionKey } from '../../../../base/topicPartition.ts';
+import { TaskQueue } from '../../../../base/async/taskQueue.ts';
+import { type TopicPartition, toPartitionKey } from '../../../../base/kafka/topicPartition.ts';
 import { readRanges } from '../../../../client/consume/readRanges.ts';
 import { toKafkaError } from '../../../../client/errors.ts';
 import type { StoredRecord } from '../../../../formats/messages/message.ts';

@@ -1,8 +1,8 @@
 /** Prompts for the format, the messages to export and the file, and returns a writer for that file. */
 
+import { portableFileName } from '../../../../base/files/portableFileName.ts';
+import { isTopicList } from '../../../../base/kafka/topicList.ts';
 import type { Localizer } from '../../../../base/localizer.ts';
-import { portableFileName } from '../../../../base/portableFileName.ts';
-import { isTopicList } from '../../../../base/topicList.ts';
 import type { HostDialogs, PickItem } from '../../host/dashboardHost.ts';
 import type { ExportFormat } from '../exportRecords.ts';
 import type { ExportChoices, ExportScope, OpenExport } from '../runExport.ts';

@@ -1,6 +1,7 @@
 /** The dialogs of Send Back to Original Topic: topic selection, confirmation, progress and result. */
-import { formatLimitedList } from '../../../../base/formatLimitedList.ts';
+
 import type { FormattingLocalizer } from '../../../../base/formattingLocalizer.ts';
+import { formatLimitedList } from '../../../../base/text/formatLimitedList.ts';
 import { prefixClusterName } from '../../../../client/clusterName.ts';
 import type { ClusterProfile } from '../../../../client/model.ts';
 import type { HostDialogs, PickItem } from '../../host/dashboardHost.ts';

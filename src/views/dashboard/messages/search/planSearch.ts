@@ -1,6 +1,6 @@
 /** Determines the offsets that a search reads, and estimates their size. */
 
-import { type TopicPartition, toPartitionKey } from '../../../../base/topicPartition.ts';
+import { type TopicPartition, toPartitionKey } from '../../../../base/kafka/topicPartition.ts';
 import type { BoundedRange } from '../../../../client/consume/readRanges.ts';
 import { findKeyPartitions, listKeyEncodings } from '../../../../client/search/keyPartitions.ts';
 import type { MessageFilter } from '../../../../formats/messages/filter/filter.ts';

@@ -1,8 +1,8 @@
 /** One search of the Messages view. It collects matches newest first, and can stop and continue. */
 
+import { TaskQueue } from '../../../../base/async/taskQueue.ts';
 import { errorMessage } from '../../../../base/errors.ts';
-import { TaskQueue } from '../../../../base/taskQueue.ts';
-import type { TopicPartition } from '../../../../base/topicPartition.ts';
+import type { TopicPartition } from '../../../../base/kafka/topicPartition.ts';
 import type { BoundedRange } from '../../../../client/consume/readRanges.ts';
 import type { ScanFailure } from '../../../../client/search/scanRequest.ts';
 import { countOffsets } from '../../../../client/search/scanState.ts';

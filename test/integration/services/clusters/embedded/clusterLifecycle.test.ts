@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { writeSaveSummary } from '../../../../../src/base/saveSummary.ts';
+import { writeSaveSummary } from '../../../../../src/base/storedData/saveSummary.ts';
 import { toSnapshotPath } from '../../../../../src/services/clusters/embedded/dataPaths.ts';
 import {
   type DataPlace,

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import kafkajs, { type Kafka } from 'kafkajs';
-import { Poller } from '../../../../../src/base/poller.ts';
+import { Poller } from '../../../../../src/base/async/poller.ts';
 import { ClusterClient } from '../../../../../src/client/clusterClient.ts';
 import { ConnectionPool } from '../../../../../src/client/connection/connectionPool.ts';
 import type { ClusterRevision } from '../../../../../src/cluster/server/clusterChanges.ts';

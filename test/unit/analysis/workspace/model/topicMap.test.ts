@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { isManifest, uniquePathSuffixes } from '../../../../../src/analysis/workspace/model/services.ts';
 import { buildTopicMap, topicLocations } from '../../../../../src/analysis/workspace/model/topicMap.ts';
 import { unresolvedLocations } from '../../../../../src/analysis/workspace/model/unresolvedLocations.ts';
-import { isTestPath } from '../../../../../src/base/projectPaths.ts';
+import { isTestPath } from '../../../../../src/base/files/projectPaths.ts';
 
 const occurrence = (path: string, line = 0, mention = false) => ({ name: 'orders', path, line, mention });
 const use = (path: string, role: 'writes' | 'reads' | undefined, line = 5) => ({

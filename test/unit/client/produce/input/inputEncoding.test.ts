@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import iconv from 'iconv-lite';
-import { isKnownEncoding } from '../../../../../src/base/decodeText.ts';
 import { englishLocalizer as l10n } from '../../../../../src/base/localizer.ts';
-import { normalizeEncoding } from '../../../../../src/base/textEncoding.ts';
+import { isKnownEncoding } from '../../../../../src/base/text/decodeText.ts';
+import { normalizeEncoding } from '../../../../../src/base/text/textEncoding.ts';
 import { TextEncodingError } from '../../../../../src/client/produce/input/inputEncoding.ts';
 import { readMessageBatches } from '../../../../../src/client/produce/input/messageReader.ts';
 import { readInput } from './readInput.ts';

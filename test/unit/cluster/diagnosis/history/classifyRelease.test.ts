@@ -1,6 +1,6 @@
 /** Tests each way in which a consumer gives up a partition. The next one starts after 60 s. */
 import assert from 'node:assert/strict';
-import type { Closure } from '../../../../../src/base/closureIndex.ts';
+import type { Closure } from '../../../../../src/base/kafka/closureIndex.ts';
 import type { ClientFamily } from '../../../../../src/cluster/diagnosis/clientFamily.ts';
 import {
   Connection,

@@ -1,5 +1,5 @@
 /** Provides the recorded state of a cluster in place of a `ClusterInspector`. */
-import type { TopicPartition } from '../../../../../src/base/topicPartition.ts';
+import type { TopicPartition } from '../../../../../src/base/kafka/topicPartition.ts';
 import type { ClusterInspector } from '../../../../../src/cluster/broker/clusterInspector.ts';
 import type { Log } from '../../../../../src/cluster/broker/log/log.ts';
 import type { Partition } from '../../../../../src/cluster/broker/replica/partition.ts';

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
-import type { TopicPartition } from '../../../../../src/base/topicPartition.ts';
+import type { TopicPartition } from '../../../../../src/base/kafka/topicPartition.ts';
 import type { AppendedBatch, ClientConnection } from '../../../../../src/cluster/broker/clusterObserver.ts';
 import type { GroupEvent, OffsetChange } from '../../../../../src/cluster/broker/group/groupEvents.ts';
 import type { GroupSnapshot } from '../../../../../src/cluster/broker/group/groupSnapshot.ts';

@@ -1,5 +1,5 @@
 /** Indexes what really happened in a recording: the actions of the test, and the log of the program. */
-import { addTo } from '../../../../../src/base/multimap.ts';
+import { addTo } from '../../../../../src/base/collections/multimap.ts';
 import type { Recording, ServiceEvent } from './recording.ts';
 
 export class Truth {

@@ -1,5 +1,5 @@
 /** One topic and its group's offsets. It stores only timestamps, so that long backlogs are cheap. */
-import type { TopicPartition } from '../../../../../src/base/topicPartition.ts';
+import type { TopicPartition } from '../../../../../src/base/kafka/topicPartition.ts';
 import type { MessageCount, PartitionRange } from '../../../../../src/cluster/diagnosis/clusterState.ts';
 import { pollTimeout } from '../../../../../src/cluster/diagnosis/rules/pollTimeout.ts';
 import { FakeCluster } from '../fakeCluster.ts';

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { replaceFile } from '../../../../../src/base/replaceFile.ts';
+import { replaceFile } from '../../../../../src/base/files/replaceFile.ts';
 import { Log } from '../../../../../src/cluster/broker/log/log.ts';
 import { recoverLog } from '../../../../../src/cluster/broker/storage/logRecovery.ts';
 import { segmentName } from '../../../../../src/cluster/broker/storage/segmentFiles.ts';

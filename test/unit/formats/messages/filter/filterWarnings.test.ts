@@ -6,7 +6,7 @@ import { describeEvaluationFailure } from '../../../../../src/formats/messages/f
 import { compileExpression } from '../../../../../src/formats/messages/filter/expression.ts';
 import { FilterWarningCollector } from '../../../../../src/formats/messages/filter/filterWarnings.ts';
 import type { StoredRecord } from '../../../../../src/formats/messages/message.ts';
-import { useTimeZone } from '../../../base/useTimeZone.ts';
+import { useTimeZone } from '../../../base/time/useTimeZone.ts';
 import { record } from '../../../views/dashboard/messages/recordFixtures.ts';
 
 const order = record(0, {

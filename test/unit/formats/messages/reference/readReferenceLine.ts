@@ -2,8 +2,8 @@
  * The reference for the property tests of `readJsonLine`. It parses the whole line with `JSON.parse`, which
  * is slow, but independent of the byte scanner.
  */
-import { isObject } from '../../../../../src/base/isObject.ts';
-import { parseTime } from '../../../../../src/base/parseTime.ts';
+import { isObject } from '../../../../../src/base/json/isObject.ts';
+import { parseTime } from '../../../../../src/base/time/parseTime.ts';
 import { isDecodingOfHeader } from '../../../../../src/formats/messages/formats/headers.ts';
 import { jsonChecksum } from '../../../../../src/formats/messages/jsonLines/jsonChecksum.ts';
 import {

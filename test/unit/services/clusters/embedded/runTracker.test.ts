@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, renameSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { temporaryPath } from '../../../../../src/base/memoryFilePaths.ts';
-import { writeSaveSummary } from '../../../../../src/base/saveSummary.ts';
+import { temporaryPath } from '../../../../../src/base/storedData/memoryFilePaths.ts';
+import { writeSaveSummary } from '../../../../../src/base/storedData/saveSummary.ts';
 import type { ServerOptions } from '../../../../../src/cluster/server/control.ts';
 import { resolveDataPaths } from '../../../../../src/services/clusters/embedded/dataPaths.ts';
 import { RunTracker } from '../../../../../src/services/clusters/embedded/runTracker.ts';

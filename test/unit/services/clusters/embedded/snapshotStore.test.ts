@@ -4,7 +4,7 @@ import { mkdtemp, readdir, readFile, rm, utimes, writeFile } from 'node:fs/promi
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
-import { temporaryPath } from '../../../../../src/base/memoryFilePaths.ts';
+import { temporaryPath } from '../../../../../src/base/storedData/memoryFilePaths.ts';
 import { SnapshotStore } from '../../../../../src/services/clusters/embedded/snapshotStore.ts';
 
 describe('the snapshot store', () => {

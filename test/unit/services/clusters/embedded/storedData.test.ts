@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { lockFileName } from '../../../../../src/base/lockHolder.ts';
-import { temporaryPath } from '../../../../../src/base/memoryFilePaths.ts';
+import { lockFileName } from '../../../../../src/base/storedData/lockHolder.ts';
+import { temporaryPath } from '../../../../../src/base/storedData/memoryFilePaths.ts';
 import {
   type ClusterDataPaths,
   resolveDataPaths,

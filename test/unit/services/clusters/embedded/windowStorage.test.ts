@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { pollUntil } from '../../../../../src/base/retry.ts';
+import { pollUntil } from '../../../../../src/base/async/retry.ts';
 import { WindowStorage } from '../../../../../src/services/clusters/embedded/windowStorage.ts';
 import { useFileSystemDoubles } from '../../../fileSystemDoubles.ts';
 

@@ -5,7 +5,7 @@ import {
   emptyModel,
   type WorkspaceModel,
 } from '../../../../../src/analysis/workspace/model/workspaceModel.ts';
-import { Emitter } from '../../../../../src/base/emitter.ts';
+import { Emitter } from '../../../../../src/base/async/emitter.ts';
 import type { GroupDetail } from '../../../../../src/client/model.ts';
 import { ClusterFocus, createMemorySources } from '../../../../../src/services/clusters/live/clusterFocus.ts';
 import { toWorkspaceFocus } from '../../../../../src/services/clusters/live/selectFocus.ts';

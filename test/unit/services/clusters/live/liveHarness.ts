@@ -1,7 +1,7 @@
 /** A `LiveCluster` whose selected cluster a test can replace. It requires `useFakeClock`. */
 import { mock } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { Emitter } from '../../../../../src/base/emitter.ts';
+import { Emitter } from '../../../../../src/base/async/emitter.ts';
 import type { Demand } from '../../../../../src/services/clusters/live/demand.ts';
 import { LiveCluster } from '../../../../../src/services/clusters/live/liveCluster.ts';
 import type { SharedClusterFake } from './scheduler/sharedClusterFake.ts';

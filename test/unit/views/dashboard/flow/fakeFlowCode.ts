@@ -7,7 +7,7 @@ import {
   emptyModel,
   type WorkspaceModel,
 } from '../../../../../src/analysis/workspace/model/workspaceModel.ts';
-import { Emitter } from '../../../../../src/base/emitter.ts';
+import { Emitter } from '../../../../../src/base/async/emitter.ts';
 import type { FlowCode, FlowCodeSource } from '../../../../../src/views/dashboard/flow/flowCode.ts';
 
 export class FakeFlowCode implements FlowCodeSource {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { UntypedStorage } from '../../../../../src/base/stateStorage.ts';
+import type { UntypedStorage } from '../../../../../src/base/storedData/stateStorage.ts';
 import type { MessageFilter } from '../../../../../src/views/dashboard/messages/messagesProtocol.ts';
 import { SavedFilters } from '../../../../../src/views/dashboard/messages/savedFilters.ts';
 

@@ -1,7 +1,7 @@
 // @slow
 
 import assert from 'node:assert/strict';
-import { Emitter } from '../../../../../src/base/emitter.ts';
+import { Emitter } from '../../../../../src/base/async/emitter.ts';
 import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';
 import type { ClusterSnapshot } from '../../../../../src/services/clusters/live/clusterSnapshot.ts';
 import type { ProgressUpdate, PublishResult } from '../../../../../src/views/dashboard/dashboardProtocol.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
-import { toWallTime } from '../../../../../../src/base/clock.ts';
+import { toWallTime } from '../../../../../../src/base/time/clock.ts';
 import { withLag } from '../../../../../../src/client/groups/groups.ts';
 import { type Demand, mergeDemands } from '../../../../../../src/services/clusters/live/demand.ts';
 import { GroupCache } from '../../../../../../src/services/clusters/live/scheduler/groupCache.ts';

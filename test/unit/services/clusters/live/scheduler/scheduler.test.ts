@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
-import { monotonicNow } from '../../../../../../src/base/clock.ts';
+import { monotonicNow } from '../../../../../../src/base/time/clock.ts';
 import { getNetworkUsage } from '../../../../../../src/client/connection/networkUsage.ts';
 import type { Demand } from '../../../../../../src/services/clusters/live/demand.ts';
 import type { LiveCluster } from '../../../../../../src/services/clusters/live/liveCluster.ts';
