@@ -25,8 +25,9 @@ const maxNodes = 50_000;
 const maxTextLength = 512 * 1024;
 const maxKeyLength = 1_000;
 const secretKey = new RegExp(`${credentialWord}$`, 'i');
-/** The key of a name can end like that of a secret, as in `topics.refresh-token` or `forgot-password`. */
-const nameKey = /topic|group|destination|(?:reset|forg[eo]t|change|update).?password$/i;
+/** The key of a name can end like that of a secret, as in `topics.refresh-token` or `card-authorization`. */
+const nameKey =
+  /topic|group|destination|(?:(?:reset|forg[eo]t|change|update).?password|authorization|signature|jwt)$/i;
 const loginKey = /sasl|ssl[._]|jaas|user.info/i;
 const secretValue = /:\/\/[^\s/@:]*:[^\s/@]+@|password\s*=|^\{cipher\}|^ENC\(|PRIVATE KEY/i;
 
