@@ -2,6 +2,7 @@
 // @slow
 
 import assert from 'node:assert/strict';
+import { consumerGroupHeartbeatApi } from '../../src/formats/protocol/messages/consumerGroupHeartbeat.ts';
 import { fetchApi } from '../../src/formats/protocol/messages/fetch.ts';
 import { findCoordinatorApi } from '../../src/formats/protocol/messages/findCoordinator.ts';
 import { joinGroupApi } from '../../src/formats/protocol/messages/joinGroup.ts';
@@ -61,6 +62,31 @@ function join({ test }: LimitedCluster, groupId: string) {
       assertError(client.request(offsetCommitApi, body, 9).topics[0]?.partitions[0]?.errorCode, 'NONE');
     },
   };
+}
+
+/** Like `join`, but with the protocol of KIP-848. */
+function joinByHeartbeat({ test }: LimitedCluster, groupId: string) {
+  const client = test.client(findCoordinator(test, groupId));
+  const fetcher = test.client(1);
+  let memberEpoch = 0;
+  const sendHeartbeat = (): void => {
+    const terms = { instanceId: null, rackId: null, serverAssignor: null, subscribedTopicRegex: null };
+    const response = client.request(consumerGroupHeartbeatApi, {
+      ...terms,
+      groupId,
+      memberId: 'reader',
+      memberEpoch,
+      rebalanceTimeoutMs: 60_000,
+      subscribedTopicNames: ['load'],
+      topicPartitions: memberEpoch === 0 ? [] : null,
+    });
+    assertError(response.errorCode, 'NONE');
+    memberEpoch = response.memberEpoch;
+  };
+  sendHeartbeat();
+  test.advance(2_000);
+  sendHeartbeat();
+  return { fetch: (offset: number) => void fetcher.request(fetchApi, fetchBody('load', offset), 12) };
 }
 
 for (const place of ['in memory', 'on disk'] as const) {
@@ -292,25 +318,29 @@ for (const place of ['in memory', 'on disk'] as const) {
       assert.equal(getStartOffset(), 0);
     });
 
-    it('is not taken for a faster consumer that has the same client ID and no group', () => {
-      const member = join(cluster, 'slow');
-      cluster.write('load', 8);
-      cluster.test.advance(100);
-      member.fetch(0);
-      cluster.test.advance(100);
-      cluster.test.client(1).request(fetchApi, fetchBody('load', getEndOffset()), 12);
-      assert.ok(cluster.write('load', 32));
-      assert.equal(getStartOffset(), 0);
-    });
+    for (const [protocol, start] of Object.entries({ classic: join, consumer: joinByHeartbeat })) {
+      it(`is not taken for a faster consumer that has the same client ID and no group: ${protocol}`, () => {
+        const member = start(cluster, 'slow');
+        cluster.write('load', 7);
+        cluster.test.advance(100);
+        member.fetch(0);
+        cluster.test.advance(100);
+        cluster.test.client(1).request(fetchApi, fetchBody('load', getEndOffset()), 12);
+        cluster.create('other');
+        assert.equal(cluster.write('other', 32), undefined);
+        assert.equal(getStartOffset(), 0);
+      });
 
-    it('ignores the connection of the previous owner', () => {
-      cluster.test.request(1, fetchApi, fetchBody('load', 0), 12);
-      const member = join(cluster, 'tail');
-      for (let round = 0; round < 8; round++) {
-        assert.equal(cluster.write('load', 4), undefined);
-        member.fetch(getEndOffset());
-      }
-    });
+      it(`ignores the connection of the previous owner: ${protocol}`, () => {
+        cluster.test.request(1, fetchApi, fetchBody('load', 0), 12);
+        const member = start(cluster, 'tail');
+        for (let round = 0; round < 8; round++) {
+          assert.equal(cluster.write('load', 4), undefined);
+          member.fetch(getEndOffset());
+        }
+        assert.ok(getStartOffset() > 0);
+      });
+    }
 
     it('keeps its messages while its coordinator moves', () => {
       const member = join(cluster, 'archive');

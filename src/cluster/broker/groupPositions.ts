@@ -241,7 +241,7 @@ function indexFetches(brokers: readonly Broker[]): ReadonlyMap<Partition, readon
  * Previous owners do not count. They have not fetched since the last rebalance, and a successor has.
  */
 function findFetchOffset(
-  { clientId, group: { state, stateSinceMs = Number.POSITIVE_INFINITY } }: Reader,
+  { clientId, group: { state, stableSinceMs = Number.NEGATIVE_INFINITY } }: Reader,
   readers: readonly Reader[],
   fetches: readonly FetchPosition[],
 ): number {
@@ -249,6 +249,6 @@ function findFetchOffset(
   let candidates = fetches.filter((fetch) => fetch.clientId === clientId);
   if (candidates.length < ownerCount) return 0;
   if (ownerCount === 1 && state === 'Stable')
-    candidates = candidates.filter(({ fetchedAtMs }, index) => index === 0 || fetchedAtMs > stateSinceMs);
+    candidates = candidates.filter(({ fetchedAtMs }, index) => index === 0 || fetchedAtMs > stableSinceMs);
   return Math.min(...candidates.map(({ offset }) => offset));
 }

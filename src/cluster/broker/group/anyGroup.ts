@@ -28,6 +28,7 @@ export function removeGroup(shard: ShardState, { groupId }: AnyGroup): void {
   shard.consumerGroups.delete(groupId);
   shard.streamsGroups.delete(groupId);
   shard.shareGroups.delete(groupId);
+  shard.stableSinceMs.delete(groupId);
 }
 
 /**

@@ -32,7 +32,7 @@ interface GroupTransition<Member> {
 }
 
 export function emitGroupEvents<Member extends MemberSnapshot>(
-  { onEvent, timers }: ShardState,
+  { onEvent, timers, stableSinceMs }: ShardState,
   transition: GroupTransition<Member>,
 ): void {
   const { before, after, assignorName } = transition;
@@ -59,6 +59,7 @@ export function emitGroupEvents<Member extends MemberSnapshot>(
     });
   }
   if (after.state === 'Stable' && (before.state !== 'Stable' || before.epoch !== epoch)) {
+    stableSinceMs.set(groupId, at);
     onEvent({ type: 'stable', at, groupId, generation: epoch });
   }
 }

@@ -29,8 +29,8 @@ export interface GroupSnapshot {
   /** The protocol type of a classic group, such as `consumer` or `connect`, if it is known. */
   readonly protocolType?: string | undefined;
   readonly state: AnyGroup['state'];
-  /** The time at which a classic group entered its state. */
-  readonly stateSinceMs?: number | undefined;
+  /** The time at which a stable group finished its last rebalance, if this coordinator has seen that. */
+  readonly stableSinceMs?: number | undefined;
   readonly members: readonly MemberSnapshot[];
   readonly offsets: readonly (TopicPartition & { readonly offset: number; readonly committedAt: number })[];
 }
@@ -68,7 +68,7 @@ function snapshotGroup(shard: ShardState, group: AnyGroup): GroupSnapshot {
     kind: group.kind,
     protocolType: getProtocolType(group),
     state: group.state,
-    stateSinceMs: group.kind === 'classic' ? group.stateTimestamp : undefined,
+    stableSinceMs: group.kind === 'classic' ? group.stateTimestamp : shard.stableSinceMs.get(group.groupId),
     members: snapshotMembers(group, shard.topics),
     offsets: [...shard.offsets.getGroupOffsets(group.groupId)].flatMap(([topic, partitions]) =>
       Array.from(partitions, ([partition, { offset, commitTimestamp }]) => ({

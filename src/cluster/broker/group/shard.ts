@@ -124,6 +124,7 @@ export class GroupCoordinatorShard {
       streamsGroups: new Map(),
       shareGroups: new Map(),
       shareInitWaiters: new Map(),
+      stableSinceMs: new Map(),
       shareStates,
       offsets: new OffsetStore(),
       transactionalOffsets: new TransactionalOffsets(),

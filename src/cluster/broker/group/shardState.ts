@@ -43,6 +43,8 @@ export interface ShardState {
   readonly shareGroups: Map<string, ShareGroup>;
   /** The callbacks that wait for a share group's new partitions to be initialized, by group ID. */
   readonly shareInitWaiters: Map<string, (() => void)[]>;
+  /** The time at which a consumer, share or streams group last became stable, by group ID. */
+  readonly stableSinceMs: Map<string, number>;
   readonly shareStates: ShareStateLifecycle;
   readonly offsets: OffsetStore;
   readonly transactionalOffsets: TransactionalOffsets;
