@@ -105,7 +105,7 @@ export class OutcomeWaiter {
   }
 
   async #poll(sent: SentOffsets, isEddy: boolean): Promise<SendOutcomes> {
-    const groups = (await this.#readGroups(isEddy)).map(advanceStartOffsets);
+    const groups = await this.#readGroups(isEddy);
     const copies = await this.#failureTopics.listUnlinked();
     const historyError = await this.#tracker.update(groups);
     if (historyError !== undefined) throw historyError;
@@ -160,19 +160,6 @@ export class OutcomeWaiter {
 export function isCleanlyCommitted({ groups, deadLetter, unlinkedCopies, isSettled }: SendOutcomes): boolean {
   if (!isSettled || deadLetter !== undefined || unlinkedCopies.length > 0) return false;
   return groups.length > 0 && groups.every(({ state }) => state === 'committed');
-}
-
-/**
- * The reported start offset of a share group advances only with its next acknowledgement, so only the lag
- * shows that the last message is finished. The group must have been described after the send.
- */
-function advanceStartOffsets(group: GroupDetail): GroupDetail {
-  if (group.type !== 'share') return group;
-  const partitions = group.partitions.map((item) => {
-    const isFinished = item.startOffset !== undefined && item.lag === 0;
-    return isFinished ? { ...item, startOffset: item.end } : item;
-  });
-  return { ...group, partitions };
 }
 
 function hasSettled(progress: MessageProgress): boolean {

@@ -152,6 +152,7 @@ export class SendTracker {
     }
     // Active groups come first, so that abandoned groups do not use up the limit.
     this.#apply(groups.toSorted((a, b) => Math.sign(b.members.length) - Math.sign(a.members.length)));
+    for (const group of groups) if (group.type === 'share') await this.#finishByLag(group);
     return error;
   }
 
@@ -187,6 +188,20 @@ export class SendTracker {
 
   #isFollowed({ messages }: TrackedSend): boolean {
     return this.#host.now() - messages.at < (this.#host.maxFollowMs ?? defaultMaxFollowMs);
+  }
+
+  /** The group is described again, because a poll can read the lag before a send and the log end after it. */
+  async #finishByLag(polled: GroupDetail): Promise<void> {
+    const { groupId } = polled;
+    const sends = this.#followedSends.filter((send) => {
+      const progress = send.groups.get(groupId) ?? send.stoppedGroups.get(groupId)?.progress;
+      if (progress === undefined || isFinal(progress)) return false;
+      return isFinal(this.#follow(advanceStartOffsets(polled), send));
+    });
+    if (sends.length === 0) return;
+    // After an error, the next update tries again.
+    const group = await inBackground(() => this.#host.describeGroup(groupId)).catch(() => undefined);
+    if (group !== undefined) for (const send of sends) this.#place(advanceStartOffsets(group), send);
   }
 
   /** Runs after the groups were described, so that a commit never appears without its retries. */
@@ -267,6 +282,18 @@ export class SendTracker {
 /** Returns the groups that a remote cluster must poll for a send. A stopped group can start again. */
 export function listPolledGroups({ groups, stoppedGroups = [] }: SendProgress): readonly string[] {
   return [...groups, ...stoppedGroups].slice(0, maxGroupsPerSend).map(({ groupId }) => groupId);
+}
+
+/**
+ * The reported start offset of a share group advances only with its next acknowledgement, so only the lag
+ * shows that the last message is finished.
+ */
+function advanceStartOffsets(group: GroupDetail): GroupDetail {
+  const partitions = group.partitions.map((item) => {
+    const isFinished = item.startOffset !== undefined && item.lag === 0;
+    return isFinished ? { ...item, startOffset: item.end } : item;
+  });
+  return { ...group, partitions };
 }
 
 function hasOtherLine({ groups }: TrackedSend, groupId: string, state: MessageProgress['state']): boolean {

@@ -197,6 +197,22 @@ describe('SendTracker', () => {
     assert.equal((await progressAt(61_000))[0], 'committed');
   });
 
+  it('finishes the last message of a share group by a lag that it has read after the send', async () => {
+    Object.assign(service, { type: 'share', committed: 2 });
+    const withLag = (lag: number) => {
+      const partitions = service.group.partitions.map((item) => ({ ...item, end: 3, lag }));
+      return { ...service.group, partitions };
+    };
+    const update = async (currentLag: number) => {
+      service.describeGroup = async () => withLag(currentLag);
+      await tracker.update([withLag(0)]);
+      return tracker.progress[0]?.groups[0]?.state;
+    };
+    assert.equal(await update(1), 'waiting');
+    assert.equal(await update(0), 'committed');
+    assert.equal(await update(1), 'committed');
+  });
+
   it('samples a group only until it has committed', async () => {
     await progressAt(0);
     await tracker.sample('send', [0, 0, 0, 0], new AbortController().signal, () => {
