@@ -312,7 +312,7 @@ export function exportRecords(): void {
 
 /** Sends all shown records back to their original topics. */
 export function sendAllBack(): void {
-  post({ type: 'sendBack', position: null });
+  post({ type: 'sendBack', position: null, topic: state.query.value.topic });
 }
 
 export function setHistogramRange(range: TimeRange | null): void {

@@ -130,6 +130,8 @@ export const messagesRequest = requestUnion(() => [
   request('sendBack', {
     position: z.nullable(position),
     others: z.optional(z.array(position).check(z.maxLength(maxSelectedRows))),
+    /** The topic of the shown records. `ActionGuard` would otherwise take two lists for a double click. */
+    topic: z.optional(resourceName),
   }),
   // Prompts for another schema for the selected record's topic, or opens the current one. Without a
   // selection, `decodeAs` uses the newest record that has binary data on that side.

@@ -1014,6 +1014,11 @@ describe('dashboard actions', () => {
       assert.equal(view.value, 'messages');
     });
 
+    it('names the list that it sends back, so that the request for another topic is no repetition', () => {
+      records.sendAllBack();
+      assert.deepEqual(page.last('sendBack'), { type: 'sendBack', position: null, topic: topicName });
+    });
+
     it('waits for a valid offset before reading from it', () => {
       page.posted = [];
       records.startFrom('offset');
