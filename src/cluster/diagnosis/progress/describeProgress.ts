@@ -13,6 +13,7 @@ import {
   findIdleReason,
   type GroupProgress,
   type HoldReason,
+  hasAbsentConsumer,
   isTimeout,
   isUnintendedSkip,
   type PauseFact,
@@ -42,6 +43,7 @@ export function describeNotableStatus(
   if (fact?.type === 'held' || fact?.type === 'possiblyPaused') return l10n.t('possibly paused');
   if (fact?.type === 'rejoinedAfterPause') return l10n.t('rejoined after a pause');
   if (fact?.type === 'slowOrBlocked') return l10n.t('slow or blocked');
+  if (status === 'stopped' && hasAbsentConsumer({ fact })) return l10n.t('no heartbeats');
   if (status !== 'reading' && status !== 'caught-up') return getStatusName(status, l10n);
   if (findIdleReason(fact) === 'silent') return l10n.t('no heartbeats');
   if (isUnintendedSkip(fact)) return l10n.t('skipped messages');

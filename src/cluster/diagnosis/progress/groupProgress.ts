@@ -92,6 +92,8 @@ export interface DepartureFact extends Disconnect {
   readonly offset?: number | undefined;
   /** Set if the member had received several such messages, of which any can be the cause of a failure. */
   readonly count?: number | undefined;
+  /** True if a former member of the group is still connected, so it counts as running. */
+  readonly isConnected?: true;
   /** Set if the client left during a pause. See `PauseFact`. */
   readonly settings?: readonly string[];
 }
@@ -310,6 +312,11 @@ export function listSkipping(
 
 export function countSkipped(partitions: readonly PartitionProgress[]): number {
   return partitions.reduce((sum, { skipped }) => sum + (skipped?.count ?? 0), 0);
+}
+
+/** Returns true if a consumer has lost its membership, but is still running. */
+export function hasAbsentConsumer(progress: Pick<Progress, 'fact'> | undefined): boolean {
+  return progress?.fact?.type === 'departed' && progress.fact.isConnected === true;
 }
 
 export function isPaused(progress: Pick<Progress, 'fact'> | undefined): boolean {

@@ -4,7 +4,12 @@ import { isSamePartition } from '../clusterState.ts';
 import type { Outcome } from '../history/judgeOutcome.ts';
 import type { GroupDelivery } from '../history/messageHistory.ts';
 import type { BlockingMessage, MeasuredGroup } from './findBlockingMessages.ts';
-import { findIdleReason, type PartitionProgress, type ProgressFact } from './groupProgress.ts';
+import {
+  findIdleReason,
+  hasAbsentConsumer,
+  type PartitionProgress,
+  type ProgressFact,
+} from './groupProgress.ts';
 import { judgeStalls } from './judgeStalls.ts';
 
 interface PendingRange extends TopicPartition {
@@ -57,7 +62,7 @@ function judgeWait(evidence: PendingEvidence): PendingOutcome {
   const { status = 'stopped', fact } = progress ?? group.progress ?? {};
   // A consumer whose process has ended remains a member until its session expires.
   const hasEnded = group.progress?.partitions.every((item) => item.fact?.type === 'disconnected');
-  if ((group.members.length === 0 || hasEnded) && status === 'stopped') {
+  if ((group.members.length === 0 || hasEnded) && status === 'stopped' && !hasAbsentConsumer({ fact })) {
     const hasReason = findIdleReason(fact) !== undefined;
     const state = hasReachedMessages(evidence) ? 'interrupted' : 'stopped';
     return { state, fact: hasReason ? fact : undefined };

@@ -140,6 +140,12 @@ export class ConsumerTracker {
       });
   }
 
+  /** Returns the groups with a running consumer whose connection is open. */
+  listConnectedGroupIds(): Set<string> {
+    const connected = this.#listRunning().filter(({ connections }) => connections.size > 0);
+    return new Set(connected.map(({ groupId }) => groupId));
+  }
+
   /** A member that is missing from the result is running. */
   judgeGroup(groupId: string): StoppedMembers {
     const memberIds: string[] = [];

@@ -125,7 +125,7 @@ export class GroupMonitor {
     const [source, groups] = [this.#readSource(), this.#listGroups()];
     this.#model.retain(new Set(groups.map(({ groupId }) => groupId)));
     const measurable = groups.filter(({ kind }) => kind !== 'share');
-    const consumers = this.#model.update(source, measurable);
+    const consumers = this.#updateModel(source, measurable);
     this.#latestProgress = consumers.groups;
     const isReusable = groups.length >= minGroupsForReuse && !this.#counter.isScanning;
     this.#reusable = isReusable ? { at: source.now, groups: consumers.groups } : undefined;
@@ -247,7 +247,18 @@ export class GroupMonitor {
   }
 
   #measure(groups: readonly GroupState[]): readonly GroupProgress[] {
-    return this.#toClientTimes(this.#model.update(this.#readSource(), groups).groups);
+    return this.#toClientTimes(this.#updateModel(this.#readSource(), groups).groups);
+  }
+
+  #updateModel(source: ProgressSource, groups: readonly GroupState[]): ConsumerState {
+    const state = this.#model.update(source, groups);
+    const connectedIds = this.consumers.listConnectedGroupIds();
+    for (const { groupId, members } of groups) if (members.length > 0) connectedIds.delete(groupId);
+    const marked = state.groups.map((group) => {
+      if (!connectedIds.has(group.groupId)) return group;
+      return { ...markConnected(group), partitions: group.partitions.map(markConnected) };
+    });
+    return { ...state, groups: marked };
   }
 
   #readSource(): ProgressSource {
@@ -281,6 +292,10 @@ export class GroupMonitor {
     };
     return groups.map((group) => ({ ...convert(group), partitions: group.partitions.map(convert) }));
   }
+}
+
+function markConnected<Item extends Progress>(item: Item): Item {
+  return item.fact?.type === 'departed' ? { ...item, fact: { ...item.fact, isConnected: true } } : item;
 }
 
 function isEmpty(group: GroupSnapshot): group is GroupSnapshot & GroupState {

@@ -1,5 +1,6 @@
 /** Decides which groups all views fold into the row of stopped temporary groups. */
 import { addTo } from '../../../base/collections/multimap.ts';
+import { hasAbsentConsumer } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../../../cluster/diagnosis/progress/needsAttention.ts';
 import { removeFailureSuffix } from '../../../formats/naming/derivedTopics.ts';
 import type { PolledGroup } from './clusterSnapshot.ts';
@@ -53,7 +54,7 @@ function listRepeatedRuns(groups: readonly PolledGroup[]): readonly PolledGroup[
 /** An empty group is not enough, because a consumer that assigns its own partitions is not a member. */
 function isStopped({ members, progress, failure, lastKnown }: PolledGroup): boolean {
   if (failure !== undefined || lastKnown) return false;
-  return members.length === 0 && progress?.status === 'stopped';
+  return members.length === 0 && progress?.status === 'stopped' && !hasAbsentConsumer(progress);
 }
 
 /** The last consumer that failed on a message keeps its row, so that folding does not hide a crash. */

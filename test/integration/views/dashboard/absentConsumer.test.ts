@@ -1,12 +1,17 @@
 /** Tests that all front ends agree on a consumer that has stopped without leaving, or is only paused. */
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { ConnectionPool } from '../../../../src/client/connection/connectionPool.ts';
+import { ProgressReader } from '../../../../src/client/diagnosis/progressReader.ts';
 import { executeOffsetDeletion, planOffsetDeletion } from '../../../../src/client/groups/deleteOffsets.ts';
 import { removeStoppedMembers, requireStopped } from '../../../../src/client/groups/requireStopped.ts';
+import { SentOffsets } from '../../../../src/client/produce/send/sentOffsets.ts';
+import { describeStatus } from '../../../../src/cluster/diagnosis/progress/describeProgress.ts';
 import { consumerGroupHeartbeatApi } from '../../../../src/formats/protocol/messages/consumerGroupHeartbeat.ts';
 import { shareGroupHeartbeatApi } from '../../../../src/formats/protocol/messages/shareGroupHeartbeat.ts';
 import { streamsGroupHeartbeatApi } from '../../../../src/formats/protocol/messages/streamsGroupHeartbeat.ts';
+import { OutcomeWaiter } from '../../../../src/services/outcomes/outcomeWaiter.ts';
 import { deleteGroup } from '../../../../src/views/dashboard/groups/groupDialogs.ts';
 import { confirmAndSkip } from '../../../../src/views/dashboard/groups/skipDialogs.ts';
 import { cleanUp, eventually } from '../../../conformance/support.ts';
@@ -95,6 +100,23 @@ describe('an absent consumer', () => {
     await eventually('two idle timeouts', () => checks.calls.filter(({ result }) => result)[1]);
     assert.equal(consumers.judgeGroup(groupId).absent?.[0]?.state, 'connected');
     assert.deepEqual(consumers.listFormerConsumers(), [{ groupId, clientId: 'shop', topics: [topic] }]);
+  });
+
+  it('is not called stopped, and is awaited after a send, until it closes its connection', async () => {
+    const { service, pool, expireSession } = await start();
+    await expireSession();
+    const readStatus = async (): Promise<string> => {
+      const [group] = await new ProgressReader(service).addProgress([await service.describeGroup(groupId)]);
+      return describeStatus(group?.progress ?? assert.fail('no progress'), englishLocalizer);
+    };
+    const waiter = await OutcomeWaiter.start(service, topic);
+    const sent = new SentOffsets();
+    for (const record of await service.produce([{ topic, value: Buffer.from('b') }])) sent.add(record);
+    const outcomes = await waiter.wait(sent, { timeoutMs: 300, signal: new AbortController().signal });
+    assert.deepEqual([outcomes.groups[0]?.state, outcomes.isSettled], ['waiting', false]);
+    assert.equal(await readStatus(), 'no heartbeats');
+    await pool.close();
+    await eventually('the new status', async () => (await readStatus()) === 'stopped' || undefined);
   });
 
   it('prevents the deletion of offsets only in its own topics', async () => {

@@ -98,6 +98,7 @@ describe('the folding of groups', () => {
       { progress: createProgress() },
       { progress: undefined },
       { lastKnown: true },
+      createStopped(2, { type: 'departed', cause: 'session-timeout', at: 0, isConnected: true }),
       { failure: { name: 'NETWORK', message: '', retriable: true } },
       { groupId: uuid },
       { groupId: `${uuid}-dlt` },
