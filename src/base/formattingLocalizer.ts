@@ -1,10 +1,10 @@
 /** A localizer that also formats numbers and times. */
 
 import { englishLocalizer, type Localizer } from './localizer.ts';
-import { getLocalZoneName } from './time/pageTimeZone.ts';
+import { getZoneName, processZones, type UserZones } from './time/pageTimeZone.ts';
 import { toDateTimeText, toTimeText } from './time/timeText.ts';
 
-export interface FormattingLocalizer extends Localizer {
+export interface FormattingLocalizer extends Localizer, UserZones {
   /** A language tag such as `ko`. */
   readonly language: string;
   /** Formats a count with digit grouping. Not for offsets, which are identifiers. */
@@ -15,22 +15,16 @@ export interface FormattingLocalizer extends Localizer {
   dateTime(timestampMs: number): string;
   /** Like `dateTime`, followed by the name of the zone. It confirms a time that the user has typed. */
   zonedDateTime(timestampMs: number): string;
-  /** Returns true if times are formatted in UTC. */
-  showsUtc(): boolean;
 }
 
-/**
- * Adds number and time formatting to a localizer.
- * @param getTimeZone returns the time zone that the user has currently chosen
- */
+/** Adds number and time formatting to a localizer. */
 export function createFormattingLocalizer(
   l10n: Localizer,
   language: string,
-  getTimeZone: () => Intl.DateTimeFormatOptions = () => ({}),
+  { getLocalZone, getShownZone }: UserZones = processZones,
 ): FormattingLocalizer {
   // The first number format of a process is slow to create, so it is not created at startup.
   let format: Intl.NumberFormat | undefined;
-  const showsUtc = (): boolean => getTimeZone().timeZone === 'UTC';
   return {
     language,
     t: (message, ...values) => l10n.t(message, ...values),
@@ -38,11 +32,12 @@ export function createFormattingLocalizer(
       format ??= new Intl.NumberFormat(language);
       return format.format(value);
     },
-    time: (timestampMs) => toTimeText(timestampMs, showsUtc(), Date.now()),
-    dateTime: (timestampMs) => toDateTimeText(timestampMs, showsUtc()),
+    time: (timestampMs) => toTimeText(timestampMs, getShownZone(), Date.now()),
+    dateTime: (timestampMs) => toDateTimeText(timestampMs, getShownZone()),
     zonedDateTime: (timestampMs) =>
-      `${toDateTimeText(timestampMs, showsUtc())} ${showsUtc() ? 'UTC' : getLocalZoneName()}`,
-    showsUtc,
+      `${toDateTimeText(timestampMs, getShownZone())} ${getZoneName(getShownZone())}`,
+    getLocalZone,
+    getShownZone,
   };
 }
 

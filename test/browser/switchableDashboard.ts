@@ -67,7 +67,7 @@ export async function startSwitchableDashboard(
     secret: randomBytes(32),
     limits: uiLimits,
     log: console.error,
-    openTab: (socket, tag) => openTab(socket, selectLanguage(tag), { getInputs }),
+    openTab: (socket, tag, zoneName) => openTab(socket, selectLanguage(tag), zoneName, { getInputs }),
     getTexts: () => ({}),
   });
   await server.listen(0);

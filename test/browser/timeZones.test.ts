@@ -15,14 +15,19 @@ describe('pages in different time zones', () => {
     const { client } = cluster;
     const configs = { 'retention.ms': '-1' };
     await client.createTopic({ name: 'orders', partitions: 1, replicationFactor: 1, configs });
-    await client.produce(
+    await client.createTopic({ name: 'later', partitions: 1, replicationFactor: 1, configs });
+    await publishHours('orders');
+  });
+
+  async function publishHours(topic: string): Promise<void> {
+    await cluster.client.produce(
       Array.from({ length: 24 }, (_, hour) => ({
-        topic: 'orders',
+        topic,
         value: Buffer.from(String(hour)),
         timestamp: Date.parse('2025-06-01T00:00Z') + hour * hourMs,
       })),
     );
-  });
+  }
 
   async function open(timezoneId: string): Promise<Page> {
     const page = await bed.newPage({ timezoneId });
@@ -44,6 +49,20 @@ describe('pages in different time zones', () => {
       await page.locator('#records-filter').fill('timestamp < timestamp("2025-06-01 12:00")');
       await page.getByText(`${count} of 24 messages shown`).waitFor();
     }
+  });
+
+  it('applies the zone of each page to messages that arrive after another page was used', async () => {
+    const seoul = await open('Asia/Seoul');
+    const berlin = await open('Europe/Berlin');
+    for (const page of [seoul, berlin]) {
+      await page.goto(new URL('#/messages?topic=later', page.url()).href);
+      await page.getByText('24 of 24 messages shown').waitFor({ state: 'hidden' });
+      await page.getByRole('button', { name: /^Expression/ }).click();
+      await page.locator('#records-filter').fill('timestamp < timestamp("2025-06-01 12:00")');
+    }
+    await publishHours('later');
+    await seoul.getByText('3 of 24 messages shown').waitFor();
+    await berlin.getByText('10 of 24 messages shown').waitFor();
   });
 
   it('resets a group to a time in the zone of the page, and names that zone', async () => {

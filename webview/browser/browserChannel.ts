@@ -181,7 +181,9 @@ export class BrowserChannel implements HostChannel {
 /** The token is sent as a subprotocol, because URLs appear in logs. */
 function openWebSocket(): WebSocket {
   const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
-  const url = `${scheme}://${location.host}/socket?language=${encodeURIComponent(navigator.language)}`;
+  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
+  const query = new URLSearchParams({ language: navigator.language, timeZone });
+  const url = `${scheme}://${location.host}/socket?${query}`;
   return new WebSocket(url, ['eddy', `token.${linkToken.value ?? stringOr(token.read(), '')}`]);
 }
 

@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { toClockText, toDateTimeText, toPreciseText } from '../../src/base/time/timeText.ts';
 import type { LagFields } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { isToday, isUtc } from './timeZone.ts';
+import { getShownZone, isToday } from './timeZone.ts';
 
 /**
  * Formats numbers for one language. Counts get digit separators. Do not use this class for offsets, which are
@@ -95,17 +95,17 @@ export function formatLagCount(
  * Formats a timestamp as `2026-11-22 14:07:21.047`, or as a plain number if it is outside the range of dates.
  */
 export function formatTimestamp(at: number): string {
-  return toPreciseText(at, isUtc.value);
+  return toPreciseText(at, getShownZone());
 }
 
 /** Formats a time as `14:07:31`, with its date unless it is from today. */
 export function formatClock(at: number): string {
-  return isToday(at) ? formatWithoutDate(at) : toDateTimeText(at, isUtc.value);
+  return isToday(at) ? formatWithoutDate(at) : toDateTimeText(at, getShownZone());
 }
 
 /** Formats a time as `14:07:31`. Use it only where the date is visible nearby. */
 export function formatWithoutDate(at: number): string {
-  return toClockText(at, isUtc.value);
+  return toClockText(at, getShownZone());
 }
 
 /** Returns the length of a text in UTF-8 bytes. */

@@ -4,11 +4,11 @@ import * as l10n from '@vscode/l10n';
 import { parseTimeField } from '../../src/base/time/parseTime.ts';
 import { findTimeProblem } from '../../src/base/time/pastedTime.ts';
 import { formatWithoutDate, type NumberFormatter } from '../format/format.ts';
-import { isUtc, toTimeParts } from '../format/timeZone.ts';
+import { getShownZone, toTimeParts } from '../format/timeZone.ts';
 
 /** Parses the text of a time field in the dashboard's time zone. */
 export function parseDashboardTime(text: string, now: number): number | undefined {
-  return parseTimeField(text, now, isUtc.value);
+  return parseTimeField(text, now, getShownZone());
 }
 
 export function describeInvalidTime(text: string): string {

@@ -1,14 +1,25 @@
 /**
- * The time zone of the user's page. Local time means this zone, because Eddy's process often has another one,
- * as in a container or over SSH. `process.env.TZ` cannot be set instead, because all extensions share it.
+ * Time zones. Local time means the zone of the user's page, because Eddy's process often has another one, as
+ * in a container or over SSH. `process.env.TZ` cannot be set instead, because extensions and tabs share it.
  */
 import { BoundedMap } from '../collections/boundedMap.ts';
 
 const dayMs = 86_400_000;
 const maxCachedDays = 1_000;
-let pageTimeZone: TimeZone | undefined;
 
-export class TimeZone {
+export type Zone = TimeZone | 'process' | 'utc';
+
+/** The zones of one user. They are functions, because they can change at any time. */
+export interface UserZones {
+  /** Returns the zone of the user's clock. Filters and files use it for a time that has no zone. */
+  getLocalZone(): Zone;
+  /** Returns the zone of displayed times: the local one, or UTC. */
+  getShownZone(): Zone;
+}
+
+export const processZones: UserZones = { getLocalZone: () => 'process', getShownZone: () => 'process' };
+
+class TimeZone {
   /** An IANA name, such as `Asia/Seoul`. */
   readonly name: string;
   readonly #format: Intl.DateTimeFormat;
@@ -52,24 +63,16 @@ export class TimeZone {
   }
 }
 
-/** Returns undefined if Node.js does not know the name. */
-export function findTimeZone(name: string): TimeZone | undefined {
+/** Returns the zone of the process if Node.js does not know the name. */
+export function findTimeZone(name: string): Zone {
   try {
     return new TimeZone(name);
   } catch {
-    return undefined;
+    return 'process';
   }
 }
 
-/** Returns undefined until a page has reported its zone. Local time then means the zone of the process. */
-export function getPageTimeZone(): TimeZone | undefined {
-  return pageTimeZone;
-}
-
-export function setPageTimeZone(zone: TimeZone | undefined): void {
-  pageTimeZone = zone;
-}
-
-export function getLocalZoneName(): string {
-  return getPageTimeZone()?.name ?? new Intl.DateTimeFormat().resolvedOptions().timeZone;
+export function getZoneName(zone: Zone): string {
+  if (zone === 'process') return new Intl.DateTimeFormat().resolvedOptions().timeZone;
+  return zone === 'utc' ? 'UTC' : zone.name;
 }

@@ -1,7 +1,7 @@
 /** The parser for every time that a user writes: in fields, options, filters and files. */
 
 import { parseDuration } from './duration.ts';
-import { getPageTimeZone, type TimeZone } from './pageTimeZone.ts';
+import type { Zone } from './pageTimeZone.ts';
 import {
   expandCompactTime,
   findTimeProblem,
@@ -13,9 +13,7 @@ import { splitTime } from './timeParts.ts';
 
 export interface TimeOptions {
   /** The zone of a text that has none. `required` rejects such a text. */
-  readonly zone: 'local' | 'utc' | 'required';
-  /** Replaces the current zone of the page for the local times that have a date. */
-  readonly localZone?: TimeZone | undefined;
+  readonly zone: Zone | 'required';
   /** If true, an ISO 8601 date without a time of day is midnight UTC, regardless of `zone`. */
   readonly hasUtcDates?: boolean;
   /** Without the current time, `10m` and `14:05` are rejected. */
@@ -47,8 +45,8 @@ export function parseTime(text: string, options: TimeOptions): number | undefine
 }
 
 /** Parses the text of a field that displays the resulting time, in the zone of that display. */
-export function parseTimeField(text: string, now: number, isUtc: boolean): number | undefined {
-  return parseTime(text, { zone: isUtc ? 'utc' : 'local', now, allowsAmbiguous: true });
+export function parseTimeField(text: string, now: number, zone: Zone): number | undefined {
+  return parseTime(text, { zone, now, allowsAmbiguous: true });
 }
 
 /** Parses the value of `@timestamp`, which is the same on every machine. Any number is epoch milliseconds. */
@@ -58,8 +56,8 @@ export function parseAbsoluteTime(text: string): number | undefined {
 }
 
 /** Returns true if `hasUtcDates` gives the text another meaning than the local zone does. */
-export function differsFromLocalDate(text: string): boolean {
-  return isoDatePattern.test(text) && parseExistingDate(text) !== parseTime(text, { zone: 'local' });
+export function differsFromLocalDate(text: string, zone: Zone): boolean {
+  return isoDatePattern.test(text) && parseExistingDate(text) !== parseTime(text, { zone });
 }
 
 /** The earliest time that a `Date` can represent. */
@@ -89,21 +87,17 @@ function parseIsoLike(match: RegExpExecArray, options: TimeOptions): number | un
   };
   if (year !== undefined) return parseAt(`${year}-${pad(month)}-${pad(day)}`);
   if (now === undefined) return undefined;
-  const today = splitTime(now, zone === 'utc');
+  const today = splitTime(now, zone === 'required' ? 'process' : zone);
   return parseAt(`${today.year}-${pad(today.month)}-${pad(today.day)}`);
 }
 
 /** @param utcSuffix the text that marks this notation as UTC */
-function parseWithoutZone(
-  text: string,
-  utcSuffix: string,
-  { zone, localZone = getPageTimeZone() }: TimeOptions,
-): number | undefined {
+function parseWithoutZone(text: string, utcSuffix: string, { zone }: TimeOptions): number | undefined {
   if (zone === 'required') return undefined;
   if (zone === 'utc') return parseExistingDate(text + utcSuffix);
-  if (localZone === undefined) return parseExistingDate(text);
+  if (zone === 'process') return parseExistingDate(text);
   const wallTime = parseExistingDate(text + utcSuffix);
-  return wallTime === undefined ? undefined : localZone.fromWallTime(wallTime);
+  return wallTime === undefined ? undefined : zone.fromWallTime(wallTime);
 }
 
 function pad(part: string | number): string {

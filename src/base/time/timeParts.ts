@@ -1,5 +1,5 @@
-/** Splits a timestamp into calendar fields, in local time or UTC. */
-import { getPageTimeZone } from './pageTimeZone.ts';
+/** Splits a timestamp into calendar fields. */
+import type { Zone } from './pageTimeZone.ts';
 
 export interface TimeParts {
   readonly year: number;
@@ -12,12 +12,11 @@ export interface TimeParts {
   readonly millisecond: number;
 }
 
-export function splitTime(at: number, isUtc: boolean): TimeParts {
-  const zone = isUtc ? undefined : getPageTimeZone();
-  if (zone !== undefined) return splitTime(zone.toWallTime(at), true);
+export function splitTime(at: number, zone: Zone): TimeParts {
+  if (typeof zone === 'object') return splitTime(zone.toWallTime(at), 'utc');
   const time = new Date(at);
   const millisecond = time.getUTCMilliseconds();
-  return isUtc
+  return zone === 'utc'
     ? {
         year: time.getUTCFullYear(),
         month: time.getUTCMonth() + 1,

@@ -123,11 +123,11 @@ export function formatKeyOrValue(bytes: Uint8Array | null, columns = Number.POSI
 /** Formats in the local time zone, as in `2026-11-22 14:07:21.047`. */
 function formatDateTime(timestamp: number): string {
   if (timestamp < 0) return '-'.padEnd(23);
-  return toPreciseText(timestamp, false);
+  return toPreciseText(timestamp, 'process');
 }
 
 /** Formats as in `14:07:21`. A narrow terminal has room for only the date of another day. */
 function formatShortTime(timestamp: number): string {
   if (timestamp < 0) return '-'.padEnd(8);
-  return toTimeText(timestamp, false, Date.now()).slice(0, 'yyyy-mm-dd'.length);
+  return toTimeText(timestamp, 'process', Date.now()).slice(0, 'yyyy-mm-dd'.length);
 }

@@ -2,6 +2,7 @@
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import type { UntypedStorage } from '../../base/storedData/stateStorage.ts';
+import type { Zone } from '../../base/time/pageTimeZone.ts';
 import type { DashboardUpdate, Translations } from '../../views/dashboard/dashboardProtocol.ts';
 import {
   type BrowserUpdate,
@@ -32,6 +33,7 @@ interface BrowserHostOptions {
   send(message: BrowserUpdate | DashboardUpdate): void;
   readonly language: string;
   readonly l10n: Localizer;
+  readonly zone: Zone;
   readonly translations: Translations;
   onVisibilityChange(isVisible: boolean): void;
 }
@@ -61,7 +63,8 @@ export class BrowserHost implements DashboardHost {
     this.#calls = new PageCalls(options.send);
     this.language = options.language;
     this.translations = options.translations;
-    this.l10n = createFormattingLocalizer(options.l10n, options.language);
+    const zones = { getLocalZone: () => options.zone, getShownZone: () => options.zone };
+    this.l10n = createFormattingLocalizer(options.l10n, options.language, zones);
   }
 
   /** Returns false if the message is not a valid message for the host. The session may accept it. */
@@ -94,10 +97,6 @@ export class BrowserHost implements DashboardHost {
   /** Cancels the open dialogs and the work that shows its progress. */
   dispose(): void {
     this.#calls.close();
-  }
-
-  showsUtc(): boolean {
-    return false;
   }
 
   async showDiff({ titles, fields, omittedCount }: MessageDiff): Promise<void> {

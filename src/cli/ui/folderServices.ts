@@ -6,6 +6,7 @@ import type { FolderScanner } from '../../analysis/workspace/workspaceIndex.ts';
 import { every } from '../../base/async/every.ts';
 import { getUserStateFolder } from '../../base/files/userStateFolder.ts';
 import type { Localizer } from '../../base/localizer.ts';
+import { getZoneName } from '../../base/time/pageTimeZone.ts';
 import { Activities } from '../../services/clusters/live/activities.ts';
 import { openFindingSource } from '../../services/clusters/live/findingSource.ts';
 import { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
@@ -78,15 +79,15 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
     every,
     topicsChanged: () => live.refresh(),
   });
-  // Findings and outcomes contain localized texts. Tabs with the same translations share them.
-  const servicesByTranslations = new Map<string, { findings: LiveFindings; sendFollower: SendFollower }>();
+  // Findings and outcomes contain localized texts and times. Tabs with the same texts and zone share them.
+  const servicesByLocale = new Map<string, { findings: LiveFindings; sendFollower: SendFollower }>();
   cluster.onDidChange(() => void practice.switchCluster(cluster.current?.service.profile));
   const firstProbe = Promise.race([cluster.refresh(), sleep(maxFirstProbeMs, undefined, { ref: false })]);
   await Promise.all([firstProbe, project.settings.refresh()]);
   return {
     getInputs({ l10n, translations }) {
-      const key = JSON.stringify(translations);
-      const localized = servicesByTranslations.get(key) ?? {
+      const key = JSON.stringify([translations, getZoneName(l10n.getShownZone())]);
+      const localized = servicesByLocale.get(key) ?? {
         findings: watchFindings(cluster, live, project, liveFlow.programs, l10n),
         sendFollower: new SendFollower({
           publishHistory,
@@ -96,16 +97,16 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
           flowCode: project.createFlowCode('once'),
         }),
       };
-      const [first] = servicesByTranslations.values();
-      if (first && !servicesByTranslations.has(key)) localized.sendFollower.copyFrom(first.sendFollower);
-      servicesByTranslations.set(key, localized);
+      const [first] = servicesByLocale.values();
+      if (first && !servicesByLocale.has(key)) localized.sendFollower.copyFrom(first.sendFollower);
+      servicesByLocale.set(key, localized);
       const onChanged = () => void live.refresh();
       const shared = { access, live, liveFlow, practice, activities, publishHistory, example, onChanged };
       return { cluster: { ...shared, ...localized }, project: project.toDashboardProject(l10n) };
     },
     async close() {
       example.stop();
-      for (const { findings, sendFollower } of servicesByTranslations.values()) {
+      for (const { findings, sendFollower } of servicesByLocale.values()) {
         findings.dispose();
         sendFollower.dispose();
       }

@@ -1,6 +1,6 @@
 /** Runs the dashboard session of one browser tab, for as long as its WebSocket is open. */
 
-import { getPageTimeZone, setPageTimeZone } from '../../base/time/pageTimeZone.ts';
+import { findTimeZone } from '../../base/time/pageTimeZone.ts';
 import { createDashboardSession } from '../../views/dashboard/createDashboardSession.ts';
 import { DashboardPoller } from '../../views/dashboard/dashboardPoller.ts';
 import { BrowserHost } from './browserHost.ts';
@@ -14,10 +14,12 @@ const largeValueStore = { read: async () => '', write: async () => {} };
 export function openTab(
   socket: Pick<PageSocket, 'send' | 'isCongested'>,
   language: PageLanguage,
+  zoneName: string,
   services: Pick<FolderServices, 'getInputs'>,
 ): PageHandler {
   const host = new BrowserHost({
     ...language,
+    zone: findTimeZone(zoneName),
     send: (message) => socket.send(message),
     onVisibilityChange: (isVisible) => poller.setVisible(isVisible),
   });
@@ -40,13 +42,9 @@ export function openTab(
   );
   const subscription = access.onDidChange(() => void session.syncConnection());
   poller.setVisible(true);
-  let timeZone = getPageTimeZone();
   return {
     receive(message) {
-      // Tabs can be in different zones. The session sets this tab's zone when it receives `ready`.
-      setPageTimeZone(timeZone);
       if (!host.receive(message)) void session.receive(message);
-      timeZone = getPageTimeZone();
     },
     async close() {
       subscription.dispose();

@@ -41,7 +41,7 @@ export async function serveUi({ port, origin, portOption, ...connection }: UiOpt
     origin,
     limits: uiLimits,
     log,
-    openTab: (socket, tag) => openTab(socket, selectLanguage(tag), services),
+    openTab: (socket, tag, zoneName) => openTab(socket, selectLanguage(tag), zoneName, services),
     getTexts(tag) {
       const { language, translations } = selectLanguage(tag);
       return { type: 'init', language, translations, capabilities: [] };

@@ -30,8 +30,8 @@ export interface UiServerOptions {
   readonly limits: UiLimits;
   /** An origin to accept in addition to loopback. */
   readonly origin?: string | undefined;
-  /** Called for each authenticated WebSocket. `language` is the page's unchecked language tag. */
-  openTab(socket: PageSocket, language: string): PageHandler;
+  /** Called for each authenticated WebSocket. The page's language tag and time zone are unchecked. */
+  openTab(socket: PageSocket, language: string, zoneName: string): PageHandler;
   /** Returns the message with the texts that a rejected page needs to explain the rejection. */
   getTexts(language: string): object;
   log(message: string): void;
@@ -153,11 +153,14 @@ export class UiServer {
       return;
     }
     const language = query.get('language') ?? '';
+    const zoneName = query.get('timeZone') ?? '';
     // A browser cannot set other headers on a WebSocket, and a URL would appear in its console.
     const token = /token\.([\w-]+)/.exec(request.headers['sec-websocket-protocol'] ?? '')?.[1];
     const closeCode = this.#checkTab(token ?? '');
     if (closeCode === undefined)
-      this.#accepting.handleUpgrade(request, stream, head, (socket) => this.#openTab(socket, language));
+      this.#accepting.handleUpgrade(request, stream, head, (socket) =>
+        this.#openTab(socket, language, zoneName),
+      );
     else
       this.#rejecting.handleUpgrade(request, stream, head, (socket) =>
         this.#rejectTab(socket, language, closeCode),
@@ -181,7 +184,7 @@ export class UiServer {
   }
 
   /** The failure of one tab must not end the process, which may also run a cluster. */
-  #openTab(socket: WebSocket, language: string): void {
+  #openTab(socket: WebSocket, language: string, zoneName: string): void {
     const { limits, log, openTab } = this.#options;
     const fail = (error: unknown): void => {
       log(`the session of a page failed: ${errorStack(error)}`);
@@ -189,7 +192,7 @@ export class UiServer {
     };
     const run = async (): Promise<void> => {
       const page = new PageSocket(socket, limits, log);
-      const handler = openTab(page, language);
+      const handler = openTab(page, language, zoneName);
       page.listen((message) => {
         try {
           handler.receive(message);

@@ -22,7 +22,7 @@ export function parseReadPosition(text: string, option: string, now: number): Re
   // are never that large.
   const isTimestamp = /^\d{13}$/.test(text);
   if (/^\d{1,16}$/.test(text) && !isTimestamp) return { kind: 'offset', offset: Number(text) };
-  const time = parseTime(text, { zone: 'local', now });
+  const time = parseTime(text, { zone: 'process', now });
   // `1500-10` is more likely a calculated offset than October of the year 1500.
   const isSubtraction = /^\d+-\d+$/.test(text) && !/^20\d\d-\d\d$/.test(text);
   if (time !== undefined && !isSubtraction) return { kind: 'time', time };

@@ -5,7 +5,6 @@
  */
 
 import * as vscode from 'vscode';
-import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { describeNoReaders } from '../../base/kafka/completeness.ts';
 import {
   describeTemporaryGroups,
@@ -17,7 +16,7 @@ import { topicGroupText } from '../../views/sidebar/topicItems.ts';
 import { orderGroups, type TopicSummary, topicSizeText } from '../../views/sidebar/topicSummary.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { escapeMarkdown } from '../common/escapeMarkdown.ts';
-import { timeZoneOptions } from '../common/timeZone.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { type NameSources, occurrencesInDocument, type TopicOccurrence } from '../naming/topicOccurrences.ts';
 import { findNearestUse, type ListenerStates } from './listenerStates.ts';
 import type { TopicWatch } from './topicWatch.ts';
@@ -26,7 +25,7 @@ export class TopicHover implements vscode.HoverProvider {
   readonly #sources: NameSources;
   readonly #watch: TopicWatch;
   readonly #listeners: ListenerStates;
-  readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions);
+  readonly #l10n = vsCodeDialogs.l10n;
 
   constructor(sources: NameSources, watch: TopicWatch, listeners: ListenerStates) {
     this.#sources = sources;

@@ -7,7 +7,6 @@ import * as vscode from 'vscode';
 import type { LocatedUse } from '../../analysis/workspace/control.ts';
 import { type LensTarget, listLensTargets } from '../../analysis/workspace/model/listLensTargets.ts';
 import { DisposableStore } from '../../base/async/disposable.ts';
-import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { isDeniedGroup } from '../../client/assessLists.ts';
 import { formatDeniedTopic } from '../../client/explainDeniedTopics.ts';
 import { explainUnsubscribed } from '../../cluster/diagnosis/progress/describeProgress.ts';
@@ -24,7 +23,7 @@ import {
 } from '../../views/sidebar/topicSummary.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import type { LensSource } from '../common/lensPacer.ts';
-import { timeZoneOptions } from '../common/timeZone.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import { findNearestUse, type ListenerStates } from './listenerStates.ts';
 import type { TopicWatch } from './topicWatch.ts';
@@ -48,7 +47,7 @@ export class TopicLenses implements LensSource, vscode.Disposable {
   readonly #names: WorkspaceNames;
   readonly #watch: TopicWatch;
   readonly #listeners: ListenerStates;
-  readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions);
+  readonly #l10n = vsCodeDialogs.l10n;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
 

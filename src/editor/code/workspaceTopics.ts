@@ -8,13 +8,13 @@ import { formatAsyncApi } from '../../analysis/workspace/model/asyncApiDocument.
 import { formatMermaidDiagram } from '../../analysis/workspace/model/mermaidDiagram.ts';
 import { type ServiceTopic, serviceTopics } from '../../analysis/workspace/model/topicMap.ts';
 import { DisposableStore } from '../../base/async/disposable.ts';
-import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
 import { groupTopicRows } from '../../views/sidebar/topicFolders.ts';
 import { defaultViewOptions, type TopicLayout } from '../../views/sidebar/viewOptions.ts';
 import { type TopicReference, workspaceTopicsTree } from '../../views/sidebar/workspaceTopicsTree.ts';
 import type { Handlers } from '../commands/register.ts';
 import { showTextDocument } from '../common/openEditor.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { TreePane, TreePanes } from '../explorer/treePane.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
 import { showNotFound } from '../naming/showNotFound.ts';
@@ -35,7 +35,7 @@ export class WorkspaceTopics implements vscode.Disposable {
   readonly #explorer: KafkaView;
   readonly #flow: LiveFlow;
   readonly #pane: TreePane;
-  readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
+  readonly #l10n = vsCodeDialogs.l10n;
   readonly #disposables = new DisposableStore();
 
   readonly commands = {

@@ -6,7 +6,6 @@
 
 import * as vscode from 'vscode';
 import { errorStack } from '../../base/errors.ts';
-import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { prefixClusterName } from '../../client/clusterName.ts';
 import { appendErrorName, toKafkaError } from '../../client/errors.ts';
 import type { ClusterProfile } from '../../client/model.ts';
@@ -16,6 +15,7 @@ import type { CommandEntry, ConnectedTarget, TargetType } from '../../views/comm
 import { type CommandId, commandTable } from '../../views/commands/table.ts';
 import { isCanceled } from '../common/isCanceled.ts';
 import { showNotice } from '../common/showNotice.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { checkWritable } from './checkWritable.ts';
 import { embeddedId } from './clusterConnection.ts';
 import { type CommandCluster, ConnectionEndedError } from './commandCluster.ts';
@@ -89,7 +89,7 @@ async function invoke(
   if (writes && connection !== undefined && !checkWritable(connection.service)) return undefined;
   const parameters: unknown[] = entry.takesCluster ? [cluster] : [];
   if (type !== undefined) {
-    const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
+    const l10n = vsCodeDialogs.l10n;
     const target = await (needsConnection(type)
       ? connection && connectedResolvers[type](readRow(args[0]), { ...connection, live: host.live }, l10n)
       : argumentResolvers[type](args, host.remotes.list));

@@ -6,11 +6,11 @@ import { openFile, saveFile } from './fileDialogs.ts';
 import { withProgress } from './progress.ts';
 import { input, loadForPrompt, pick, pickMany } from './quickInputs.ts';
 import { showDialog, showNotice } from './showNotice.ts';
-import { timeZoneOptions } from './timeZone.ts';
+import { windowZones } from './timeZone.ts';
 
 export const vsCodeDialogs: HostDialogs = {
   showsSendOutcome: true,
-  l10n: createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions),
+  l10n: createFormattingLocalizer(vscode.l10n, vscode.env.language, windowZones),
   confirm: ({ severity, message, detail, actions }) => showDialog(severity, message, detail, ...actions),
   notify: showNotice,
   withProgress,

@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import type { DashboardHost } from '../../views/dashboard/host/dashboardHost.ts';
 import { showLocations } from '../code/findInCode.ts';
 import { openResource, showTextDocument } from '../common/openEditor.ts';
-import { showsUtc } from '../common/timeZone.ts';
+import { setWindowZone } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { openCodeLocation } from '../naming/workspacePayloads.ts';
 import type { MessageDiffDocuments } from './messageDiffDocuments.ts';
@@ -13,7 +13,7 @@ export function createVsCodeHost(state: vscode.Memento, diffs: MessageDiffDocume
     ...vsCodeDialogs,
     language: vscode.env.language,
     translations: vscode.l10n.bundle ?? {},
-    showsUtc,
+    setPageZone: setWindowZone,
     showDiff: (diff) => diffs.show(diff),
     state,
     readClipboard: async () => await vscode.env.clipboard.readText(),

@@ -7,7 +7,6 @@ import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../../base/async/disposable.ts';
 import { pollUntil } from '../../base/async/retry.ts';
 import { ChangeDetector } from '../../base/changeDetector.ts';
-import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { lazy } from '../../base/lazy.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
 import type { GroupDetail, TopicInfo } from '../../client/model.ts';
@@ -37,7 +36,6 @@ import {
 } from '../../views/sidebar/viewOptions.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { findUnusedClusterFile } from '../clusters/projectFile.ts';
-import { timeZoneOptions } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { TopicNaming } from '../naming/topicNaming.ts';
 import { listPolledInputs } from './listPolledInputs.ts';
@@ -70,11 +68,7 @@ export class Explorer implements vscode.Disposable {
   readonly #activities: Activities;
   readonly #programs: ProgramNames;
   readonly #globalState: vscode.Memento;
-  readonly #l10n: FormattingLocalizer = createFormattingLocalizer(
-    vscode.l10n,
-    vscode.env.language,
-    timeZoneOptions,
-  );
+  readonly #l10n = vsCodeDialogs.l10n;
   readonly #clusterPane: TreePane;
   readonly #groupPane: TreePane;
   readonly #layoutChanged = new vscode.EventEmitter<void>();

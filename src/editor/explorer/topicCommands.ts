@@ -5,7 +5,7 @@
 
 import * as vscode from 'vscode';
 import type { WorkspaceModel } from '../../analysis/workspace/model/workspaceModel.ts';
-import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { formatLimitedList } from '../../base/text/formatLimitedList.ts';
 import { describeClusterResult, prefixClusterName } from '../../client/clusterName.ts';
 import { executeTopicDeletion, planTopicDeletion } from '../../services/admin/topicDeletion.ts';
@@ -35,7 +35,7 @@ export interface TopicCommandDependencies {
 
 export function topicCommands(dependencies: TopicCommandDependencies) {
   const { explorer } = dependencies;
-  const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
+  const l10n = vsCodeDialogs.l10n;
   return {
     'eddy.refresh': () => dependencies.live.retry(),
     'eddy.explorer.showInternal': () => explorer.setShowInternal(true),

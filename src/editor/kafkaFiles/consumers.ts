@@ -28,7 +28,7 @@ import { type BlockReference, blockId } from '../common/blocks.ts';
 import { type OpenBlock, openBlock } from '../common/openBlock.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { showNotice } from '../common/showNotice.ts';
-import { showsUtc } from '../common/timeZone.ts';
+import { windowZones } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { getFileAccess } from '../schemas/encoders.ts';
@@ -179,7 +179,7 @@ export class Consumers implements vscode.Disposable {
       connection.registry,
     );
     output.startRun(
-      { ...plan, decoder, variables, utc: showsUtc() },
+      { ...plan, decoder, variables, zone: windowZones.getShownZone() },
       describeConsumer(plan, service.profile.name, vscode.l10n),
     );
     for (const problem of workspaceChoices.problems) output.appendLine(problem);

@@ -6,7 +6,6 @@
 import { posix } from 'node:path';
 import * as vscode from 'vscode';
 import { every } from '../../base/async/every.ts';
-import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { appendClusterName, prefixClusterName } from '../../client/clusterName.ts';
 import { PublishSchedule, type ScheduledSend } from '../../client/produce/publishSchedule.ts';
 import { findAccidentalContent } from '../../formats/kafkaFile/findProblems.ts';
@@ -35,7 +34,7 @@ import { type BlockReference, blockId } from '../common/blocks.ts';
 import { type OpenBlock, openBlock, revealProblem } from '../common/openBlock.ts';
 import { withProgress, withStatusProgress } from '../common/progress.ts';
 import { showNotice } from '../common/showNotice.ts';
-import { showsUtc } from '../common/timeZone.ts';
+import { windowZones } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { createProducingContext } from '../schemas/encoders.ts';
@@ -134,11 +133,7 @@ export class Producers implements vscode.Disposable {
         vscode.l10n.t('Publishing to {0}', describeTarget(prepared)),
         (signal, progress) => {
           const total = count * (prepared.rows?.length ?? 1);
-          const onProgress = createCountReporter(
-            progress,
-            total,
-            createFormattingLocalizer(vscode.l10n, vscode.env.language),
-          );
+          const onProgress = createCountReporter(progress, total, vsCodeDialogs.l10n);
           return this.#send(reference, prepared, { count, signal, onProgress });
         },
       );
@@ -339,7 +334,9 @@ export class Producers implements vscode.Disposable {
           messagesLocation: { topic, ...messagesStartFor(sent, time) },
         });
       const heading = vscode.l10n.t('{0} on {1}: {2}', topic, profile.name, lastResult);
-      this.#appendLog(`${heading}\n${formatPublishedMessages(result, showsUtc(), vscode.l10n)}`);
+      this.#appendLog(
+        `${heading}\n${formatPublishedMessages(result, windowZones.getShownZone(), vscode.l10n)}`,
+      );
       const warning = describeMisspeltTopic(topic, topicNames, vscode.l10n) ?? result.warnings[0];
       if (warning !== undefined && !this.#warnedBlocks.has(prepared)) {
         this.#warnedBlocks.add(prepared);

@@ -6,7 +6,6 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/async/disposable.ts';
-import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { explainIncompleteList } from '../../base/kafka/completeness.ts';
 import { auditNames, type NamingAudit } from '../../formats/naming/audit.ts';
 import { type AuditFormat, type AuditSource, exportAudit } from '../../formats/naming/auditExport.ts';
@@ -19,6 +18,7 @@ import { withProgress } from '../common/progress.ts';
 import { pick } from '../common/quickInputs.ts';
 import { showNotice, showStatus } from '../common/showNotice.ts';
 import { showsUtc, timeZoneOptions } from '../common/timeZone.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { Conventions } from './conventions.ts';
 
 const scheme = 'eddy-audit';
@@ -69,7 +69,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
       template: source.convention.template,
       completeness: source.completeness,
     };
-    return formatAuditReport(audit, header, createFormattingLocalizer(vscode.l10n, language));
+    return formatAuditReport(audit, header, vsCodeDialogs.l10n);
   }
 
   dispose(): void {

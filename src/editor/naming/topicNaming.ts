@@ -3,7 +3,6 @@
  * The rules themselves are in `naming/`.
  */
 import * as vscode from 'vscode';
-import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { getRulerSegments } from '../../formats/naming/check.ts';
 import { omitConventionFindings, summarizeViolations } from '../../formats/naming/checkNewName.ts';
 import type { NamingFinding } from '../../formats/naming/convention.ts';
@@ -15,6 +14,7 @@ import type { LessonNameRules } from '../../views/learn/lessons/names.ts';
 import type { NameRules } from '../../views/sidebar/nameChoices.ts';
 import { NamingWarningCache } from '../../views/sidebar/namingWarningCache.ts';
 import type { NamingWarning } from '../../views/sidebar/topicItems.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { Conventions } from './conventions.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
@@ -31,7 +31,7 @@ export class TopicNaming implements TopicNameRules, vscode.Disposable {
 
   constructor(conventions: Conventions, names: WorkspaceNames) {
     this.#conventions = conventions;
-    const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
+    const l10n = vsCodeDialogs.l10n;
     this.#warnings = new NamingWarningCache((name, existing) => this.#listFindings(name, existing), l10n);
     const readUse = (): boolean | undefined => conventions.isConfigured() || names.conventionUse;
     const update = (): void => {

@@ -21,6 +21,7 @@ import type { PublishScope } from '../../views/dashboard/publish/publishScope.ts
 import type { ClusterConnection } from '../commands/clusterConnection.ts';
 import type { CommandCluster } from '../commands/commandCluster.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
+import { windowZones } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { openSchema } from './openSchema.ts';
 
@@ -53,7 +54,8 @@ export async function createProducingContext(
   document: vscode.Uri,
 ): Promise<PublishContext> {
   const choices = await readWorkspaceSchemaChoices();
-  return { ...getFileAccess(document), service, registry, choices, sendSettings: followTopic(service) };
+  const sendSettings = followTopic(service);
+  return { ...getFileAccess(document), service, registry, choices, sendSettings, zones: windowZones };
 }
 
 /** In Restricted Mode, a document cannot refer to files outside its workspace folder. */

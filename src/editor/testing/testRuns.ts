@@ -21,7 +21,7 @@ import type { CommandCluster, CommandConnection } from '../commands/commandClust
 import { parseDocument } from '../common/blocks.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { showDialog } from '../common/showNotice.ts';
-import { timeZoneOptions } from '../common/timeZone.ts';
+import { windowZones } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { confirmSideEffect } from '../kafkaFiles/confirmSideEffect.ts';
 import type { WorkspaceEnvironments } from '../kafkaFiles/environments.ts';
@@ -158,7 +158,7 @@ export class TestRuns {
         service,
         registry,
         brokers,
-        timeZone: timeZoneOptions(),
+        zones: windowZones,
         variables,
         choices,
         sendSettings: followTopic(service),

@@ -21,7 +21,7 @@ import type { RunContext } from './runContext.ts';
 export async function explainFailure(
   outcome: ActionOutcome,
   file: KafkaFile,
-  { service, variables, l10n, timeZone = {} }: RunContext,
+  { service, variables, l10n, zones }: RunContext,
 ): Promise<ActionOutcome> {
   if (outcome.state !== 'failed') return outcome;
   const read = (text: string | undefined, block: KafkaFile['blocks'][number]): readonly string[] => {
@@ -31,7 +31,7 @@ export async function explainFailure(
   };
   const topics = file.blocks.flatMap((item) => read(findProperty(item.block, 'topic')?.value.text, item));
   const ownGroupIds = file.blocks.flatMap((item) => read(readExpectation(item.block).group?.text, item));
-  const formatter = createFormattingLocalizer(l10n, 'en-GB', () => timeZone);
+  const formatter = createFormattingLocalizer(l10n, 'en-GB', zones);
   // An error of these requests must not replace the result of the expectation.
   const lines = await Promise.all([
     listGroupFacts(service, { topics, ownGroupIds }, formatter).catch(() => []),

@@ -1,6 +1,7 @@
 /** Formats a consumed record as a few readable lines. */
 
 import type { Localizer } from '../../base/localizer.ts';
+import type { Zone } from '../../base/time/pageTimeZone.ts';
 import { toPreciseText } from '../../base/time/timeText.ts';
 import type { RecordDecoder } from '../../client/formats/recordDecoder.ts';
 import { type DataFormat, decodeWithFormat, plainText } from '../../formats/kafkaFile/formats.ts';
@@ -19,8 +20,8 @@ export interface RecordFormats {
   readonly valueFormat: DataFormat;
   /** The decoder that callers apply first, because `formatRecord` expects decoded records. */
   readonly decoder?: Pick<RecordDecoder, 'decode'>;
-  /** If true, times are in UTC instead of local time. */
-  readonly utc?: boolean;
+  /** The zone of the displayed time. Defaults to the zone of the process. */
+  readonly zone?: Zone;
   /** The variables whose secrets are masked. */
   readonly variables?: Pick<RunVariables, 'secrets'> | undefined;
 }
@@ -35,7 +36,7 @@ const maxHexBytes = 256;
  */
 export function formatRecord(record: DisplayRecord, formats: RecordFormats, l10n: Localizer): string {
   const position = l10n.t('partition {0}  offset {1}', record.partition, record.offset);
-  const lines = [`${position}  ${formatTimestamp(record.timestamp, formats.utc, l10n)}`];
+  const lines = [`${position}  ${formatTimestamp(record.timestamp, formats.zone, l10n)}`];
   const addLine = (label: string, text: string | undefined): void => {
     if (text !== undefined) {
       const masked = formats.variables === undefined ? text : maskSecrets(text, formats.variables);
@@ -97,10 +98,10 @@ function formatHeaders({ headers, decoded }: DisplayRecord): string | undefined 
 }
 
 /** Formats a timestamp with milliseconds, so that records from the same second can be distinguished. */
-export function formatTimestamp(timestamp: number, utc = false, l10n: Localizer): string {
+export function formatTimestamp(timestamp: number, zone: Zone = 'process', l10n: Localizer): string {
   if (timestamp < 0) return l10n.t('no timestamp');
   if (Number.isNaN(new Date(timestamp).getTime())) return String(timestamp);
-  return toPreciseText(timestamp, utc) + (utc ? ' UTC' : '');
+  return toPreciseText(timestamp, zone) + (zone === 'utc' ? ' UTC' : '');
 }
 
 /** Returns the message of a problem in the user's language. */

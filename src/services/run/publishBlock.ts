@@ -6,6 +6,7 @@
 import { basename } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
 import type { Localizer } from '../../base/localizer.ts';
+import type { UserZones } from '../../base/time/pageTimeZone.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import { describeOutcomeLines, describeOutcomes } from '../../client/produce/describeOutcomes.ts';
@@ -44,6 +45,8 @@ import { randomSeed } from './variables.ts';
 export interface PublishContext extends EncoderContext {
   readonly service: ClusterService;
   readonly l10n: Localizer;
+  /** Defaults to the zone of the process. */
+  readonly zones?: UserZones;
   /** By default, keys follow the topic's partitioner, and nothing is compressed. */
   readonly sendSettings?: SendSettings;
   /** The front end's options that a remedy can name, besides the lines of a block. */
@@ -212,7 +215,7 @@ const contextsWithDateNote = new WeakSet<PreparedProducer['context']>();
 
 /** Returns the note about a UTC date, but only for the first such block of a context. */
 function takeDateNotes({ plan, context, scope }: PreparedProducer): string[] {
-  const note = describeUtcDate(plan.timestampText ?? '', context.l10n);
+  const note = describeUtcDate(plan.timestampText ?? '', context.l10n, context.zones?.getLocalZone());
   if (note === undefined || contextsWithDateNote.has(context)) return [];
   contextsWithDateNote.add(context);
   return [maskSecrets(note, scope.variables)];

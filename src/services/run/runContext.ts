@@ -6,8 +6,6 @@ import type { PublishContext } from './publishBlock.ts';
 import type { SideEffect } from './sideEffect.ts';
 
 export interface RunContext extends PublishContext {
-  /** The time zone of the times in a failure. Defaults to the local one. */
-  readonly timeZone?: Intl.DateTimeFormatOptions;
   /** Only defined for an Eddy cluster. */
   readonly brokers: BrokerControl | undefined;
   readonly variables: RunVariables;

@@ -81,10 +81,11 @@ function hostDependencies(host: DashboardHost) {
   const { l10n } = host;
   return {
     l10n,
+    zones: l10n,
     translations: host.translations,
     language: host.language,
     capabilities: listCapabilities(host),
-    showsUtc: () => host.showsUtc(),
+    setPageZone: (name) => host.setPageZone?.(name),
     workspaceState: host.state,
     savePageState: async (page) => await host.state.update(pageStateKey, page),
     problemText: (problem) => localizeProblem(problem, l10n),

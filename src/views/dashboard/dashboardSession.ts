@@ -5,7 +5,6 @@
  */
 
 import type { Disposable } from '../../base/async/disposable.ts';
-import { findTimeZone, setPageTimeZone } from '../../base/time/pageTimeZone.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
 import { isLoginFailure, toKafkaError } from '../../client/errors.ts';
 import type { ClusterInfo } from '../../client/model.ts';
@@ -50,8 +49,7 @@ export interface SessionDependencies
   /** The BCP 47 tag for number formatting. */
   readonly language: string;
   readonly capabilities: readonly HostCapability[];
-  /** Returns true if times are shown in UTC. The user can change the setting at any time. */
-  showsUtc(): boolean;
+  setPageZone(name: string): void;
   /** The cached state of the cluster that `connection` returns. */
   readonly live: LiveCluster;
   /** Returns undefined while no cluster is running. */
@@ -298,7 +296,7 @@ export class DashboardSession implements DashboardFrame {
   async #handle(request: FrameRequest): Promise<void> {
     switch (request.type) {
       case 'ready':
-        if (request.timeZone !== undefined) setPageTimeZone(findTimeZone(request.timeZone));
+        if (request.timeZone !== undefined) this.#deps.setPageZone(request.timeZone);
         return this.#sendInitialState(request.view);
       case 'openView':
         this.#selectView(request.view);
@@ -341,7 +339,7 @@ export class DashboardSession implements DashboardFrame {
   }
 
   #postTimeZone(): void {
-    this.postIfChanged({ type: 'timeZone', utc: this.#deps.showsUtc() });
+    this.postIfChanged({ type: 'timeZone', utc: this.#deps.zones.getShownZone() === 'utc' });
   }
 
   #selectView(view: DashboardViewId): void {

@@ -6,6 +6,7 @@
 
 import type { Localizer } from '../../../base/localizer.ts';
 import { startsLikeUtf16 } from '../../../base/text/decodeText.ts';
+import type { Zone } from '../../../base/time/pageTimeZone.ts';
 import { findMessageTable, hasKeyColumn, listUnknownColumns } from '../../../formats/messages/csv/csvRow.ts';
 import { separatorLine, type TableOptions } from '../../../formats/messages/csv/csvTable.ts';
 import { detectCompression } from '../../../formats/messages/formats/detectCompression.ts';
@@ -38,6 +39,8 @@ export interface LayoutOptions extends TableOptions {
   /** If undefined, the format is detected. With `json`, each item must be in the message format. */
   readonly format?: InputFormat | undefined;
   readonly l10n: Localizer;
+  /** The zone of a timestamp that has none. Defaults to the zone of the process. */
+  readonly zone?: Zone;
   /** Called at most once for each kind of warning. */
   onWarning(text: string, remedies?: readonly Remedy[]): void;
 }

@@ -49,10 +49,10 @@ export class InputWarner {
 
   /** @throws {LineError} if the message would lose a field */
   checkMessage(parsed: ParsedMessage, encoded: MessageToSend, line: number): void {
-    const { l10n } = this.#options;
+    const { l10n, zone } = this.#options;
     const { message, editedSides, isUnchecked } = parsed;
     this.#checkFields(parsed, line);
-    const dateNote = this.#warnings.has('utcDate') ? undefined : describeMessageUtcDate(parsed, l10n);
+    const dateNote = this.#warnings.has('utcDate') ? undefined : describeMessageUtcDate(parsed, l10n, zone);
     if (dateNote !== undefined) this.warn('utcDate', l10n.t('Line {0}: {1}', line, dateNote));
     if (isUncommitted(parsed.members) && !this.#warnings.has('uncommitted'))
       this.warn(

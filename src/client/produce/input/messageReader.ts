@@ -183,11 +183,12 @@ class MessageReader {
   }
 
   #readToolMessage(bytes: Buffer, tool: ToolFormat, line: number): PendingMessage {
-    const { encoders = noEncoders, l10n } = this.#options;
+    const { encoders = noEncoders, l10n, zone } = this.#options;
     this.#warner.isToolExport = true;
     const parsed = readToolMessage(bytes, {
       tool,
       line,
+      zone,
       hasEncoder: (side) => encoders.has(side),
       onNote: (template) => this.#warner.warn(`tool: ${template}`, l10n.t(template, toolNames[tool], line)),
     });
@@ -198,7 +199,7 @@ class MessageReader {
     for (const cursor = new LineCursor(block); cursor.next(); ) {
       const line = this.#input.line++;
       if (cursor.isBlank()) continue;
-      const parsed = readJsonLine(block, cursor.start, cursor.end);
+      const parsed = readJsonLine(block, cursor.start, cursor.end, this.#options.zone);
       if (!this.#mayBeOfTool(parsed)) yield this.#toMessage(parsed, line);
       else
         yield this.#readOtherMessage(parsed, {
@@ -296,7 +297,7 @@ class MessageReader {
     }
     for (const item of items) {
       const { line, json } = item;
-      if (format === 'json') yield this.#readOtherMessage(readJsonText(json), item);
+      if (format === 'json') yield this.#readOtherMessage(readJsonText(json, this.#options.zone), item);
       else if (isToolFormat(format)) yield this.#readToolMessage(Buffer.from(json), format, line);
       else if (json.startsWith('"')) yield this.#toMessage(readJsonText(`{"value":${json}}`), line);
       else yield this.#toValueMessage(Buffer.from(json), line);

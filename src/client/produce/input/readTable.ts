@@ -101,11 +101,11 @@ function warnAboutColumns(table: CsvTable, { l10n, onWarning }: LayoutOptions): 
 
 function* readMessageRows(
   table: CsvTable,
-  { overrides }: LayoutOptions,
+  { overrides, zone }: LayoutOptions,
   converter: RowConverter,
 ): Generator<PendingMessage> {
   try {
-    for (const { line, parsed } of readCsvMessages(table)) yield converter.toMessage(parsed, line);
+    for (const { line, parsed } of readCsvMessages(table, zone)) yield converter.toMessage(parsed, line);
   } catch (error) {
     const keyField = overrides?.keyField ?? '';
     if (!(error instanceof KeyFieldError && table.names.includes(keyField))) throw error;

@@ -8,7 +8,6 @@ import { relative, sep } from 'node:path';
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../../base/async/disposable.ts';
 import { generatedFolders, toFolderGlob } from '../../../base/files/skippedFolders.ts';
-import { createFormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import { explainDeniedTopics } from '../../../client/explainDeniedTopics.ts';
@@ -27,7 +26,7 @@ import { readRowFile } from '../../../services/run/rowFile.ts';
 import { createRunVariables } from '../../../services/run/variables.ts';
 import { findOwnFiles } from '../../common/findOwnFiles.ts';
 import { readWorkspaceSchemaChoices } from '../../common/schemaChoices.ts';
-import { timeZoneOptions } from '../../common/timeZone.ts';
+import { vsCodeDialogs } from '../../common/vsCodeDialogs.ts';
 import { getFileAccess, loadWorkspaceEncoder } from '../../schemas/encoders.ts';
 import type { KafkaFileDependencies } from '../dependencies.ts';
 import type { WorkspaceEnvironments } from '../environments.ts';
@@ -147,7 +146,7 @@ export class LanguageDataLoader implements vscode.Disposable {
     const topics = await this.#loaders.topics(request);
     if (name === undefined || topics === undefined) return undefined;
     const layout = topics.find((topic) => topic.name === name);
-    const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions);
+    const l10n = vsCodeDialogs.l10n;
     const lines =
       layout &&
       (await this.#queryCluster(request, `topic ${name}`, (service) =>

@@ -2,6 +2,8 @@
  * Converts messages to CSV rows and back without loss. Text is escaped so that spreadsheets do not run it as
  * a formula. An empty cell is null, `""` is an empty string, and binary data is `{"base64":"…"}`.
  */
+
+import type { Zone } from '../../../base/time/pageTimeZone.ts';
 import { decodeLosslessText } from '../bytes.ts';
 import { isJson } from '../json/jsonDocument.ts';
 import { jsonChecksum } from '../jsonLines/jsonChecksum.ts';
@@ -154,7 +156,7 @@ export interface CsvMessage {
  * Reads each row as a message. Columns can have any order and case.
  * @throws {FileSyntaxError}
  */
-export function* readCsvMessages(table: CsvTable): Generator<CsvMessage> {
+export function* readCsvMessages(table: CsvTable, zone?: Zone): Generator<CsvMessage> {
   const names = table.names.map((name) => name.toLowerCase());
   const trims = isPadded(table);
   const column = (name: string): ((cells: readonly CsvCell[]) => CsvCell) => {
@@ -191,7 +193,7 @@ export function* readCsvMessages(table: CsvTable): Generator<CsvMessage> {
       row.exactValue.text === '' &&
       !isBase64Cell(row.key) &&
       !isBase64Cell(row.value);
-    yield { line, parsed: isText ? readTextRow(row) : readJsonText(toMessageJson(row)) };
+    yield { line, parsed: isText ? readTextRow(row, zone) : readJsonText(toMessageJson(row), zone) };
   }
 }
 
@@ -212,17 +214,11 @@ function readNumberCell(cell: CsvCell): number | string | null | undefined {
   return /^\d{1,300}$/.test(text) ? Number(text) : text;
 }
 
-function readTextRow({
-  line,
-  partition,
-  offset,
-  timestamp,
-  key,
-  value,
-  headers,
-  transaction,
-}: MessageRow): MessageParseResult {
-  return readTextFields({
+function readTextRow(
+  { line, partition, offset, timestamp, key, value, headers, transaction }: MessageRow,
+  zone: Zone | undefined,
+): MessageParseResult {
+  const fields = {
     partition,
     offset,
     timestamp,
@@ -230,7 +226,8 @@ function readTextRow({
     key: readTextCell(key),
     value: readTextCell(value),
     headers: headers === '' ? null : parseJsonCell(line, 'headers', headers),
-  });
+  };
+  return readTextFields(fields, zone);
 }
 
 /** Converts a row with binary or decoded data to a JSON line. */

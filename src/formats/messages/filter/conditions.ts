@@ -3,6 +3,7 @@
  * message fails, and the values of the fields in that condition.
  */
 
+import type { Zone } from '../../../base/time/pageTimeZone.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import type { StoredRecord } from '../message.ts';
 import { compileExpression, compileSelector, parseExpression, readsContent } from './expression.ts';
@@ -21,13 +22,14 @@ export interface ExpressionCondition {
 /** Compiles each condition separately. The expression is true if and only if all conditions are true. */
 export function compileConditions(
   expression: string,
+  zone: Zone = 'process',
 ): { readonly conditions: readonly ExpressionCondition[] } | { readonly error: FilterError } {
   const compiled = compileExpression(expression);
   if ('error' in compiled) return compiled;
   const texts = parseExpression(expression).op === '&&' ? splitAtAnd(expression) : [expression];
   const conditions: ExpressionCondition[] = [];
   for (const text of texts) {
-    const compiledCondition = compileExpression(text);
+    const compiledCondition = compileExpression(text, zone);
     if ('error' in compiledCondition) return compiledCondition;
     const root = parseExpression(text);
     const fields = [...new Set(collectFields(root, text))];

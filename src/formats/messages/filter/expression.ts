@@ -6,6 +6,7 @@
 import { Environment } from '@marcbachmann/cel-js';
 import { RE2JS } from 're2js';
 import { errorMessage } from '../../../base/errors.ts';
+import type { Zone } from '../../../base/time/pageTimeZone.ts';
 import type { StoredRecord } from '../message.ts';
 import { translateToCel } from './correction/translateToCel.ts';
 import { type EvaluationFailure, explainEvaluationError, nonBooleanFailure } from './evaluationFailure.ts';
@@ -36,12 +37,16 @@ const commonFieldNames: readonly string[] = ['size', 'timestamp'];
 /** The correction of `value like '%text%'` would fail for every JSON object. */
 const wholeValueSearch = /(?<![\w.-])value\s+(?:not\s+)?i?like\s*["']%[^"']*%["']/i;
 
-/** @param instrument can replace the evaluation of nodes, after the type check */
+/**
+ * @param zone the zone of the times that have none
+ * @param instrument can replace the evaluation of nodes, after the type check
+ */
 export function compileExpression(
   text: string,
+  zone: Zone = 'process',
   instrument?: (root: CelNode) => void,
 ): { readonly test: RecordTest } | { readonly error: FilterError } {
-  const compiled = compile(text, instrument);
+  const compiled = compile(text, zone, instrument);
   if ('cause' in compiled) {
     return toFilterError(compiled.cause, correctCondition(text));
   }
@@ -56,8 +61,9 @@ export function compileExpression(
  */
 export function compileSelector(
   text: string,
+  zone: Zone = 'process',
 ): { readonly read: (record: StoredRecord) => unknown } | { readonly error: FilterError } {
-  const compiled = compile(text);
+  const compiled = compile(text, zone);
   if ('cause' in compiled) {
     const suggestion = findCorrection(text, [])?.text;
     return toFilterError(compiled.cause, suggestion === undefined ? {} : { suggestion });
@@ -88,6 +94,7 @@ interface CompiledExpression {
 
 function compile(
   text: string,
+  zone: Zone = 'process',
   instrument?: (root: CelNode) => void,
 ): CompiledExpression | { readonly cause: unknown } {
   try {
@@ -96,7 +103,7 @@ function compile(
     const checked = evaluate.check();
     instrument?.(evaluate.ast as unknown as CelNode);
     return checked.valid
-      ? { type: checked.type ?? '', evaluate: createEvaluator((fields) => evaluate(fields as object)) }
+      ? { type: checked.type ?? '', evaluate: createEvaluator((fields) => evaluate(fields as object), zone) }
       : { cause: checked.error };
   } catch (cause) {
     return { cause };
@@ -111,17 +118,20 @@ function mayBeBoolean(type: string): boolean {
  * Returns a function that evaluates the expression for a record. It parses JSON with the fast `JSON.parse`
  * until a message needs exact numbers. From that message on, it uses the slower exact parser.
  */
-function createEvaluator(evaluate: (fields: RecordFields) => unknown): CompiledExpression['evaluate'] {
+function createEvaluator(
+  evaluate: (fields: RecordFields) => unknown,
+  zone: Zone,
+): CompiledExpression['evaluate'] {
   let isExact = false;
   return (record) => {
     try {
-      return evaluate(new RecordFields(record, isExact));
+      return evaluate(new RecordFields(record, isExact, zone));
     } catch (error) {
       if (error !== inexactNumberError) {
         throw error;
       }
       isExact = true;
-      return evaluate(new RecordFields(record, isExact));
+      return evaluate(new RecordFields(record, isExact, zone));
     }
   };
 }

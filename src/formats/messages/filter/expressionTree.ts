@@ -12,6 +12,7 @@
  *   `value.orders.all(o, o.items.all(…))`.
  */
 
+import type { Zone } from '../../../base/time/pageTimeZone.ts';
 import type { StoredTimes } from '../formats/findStoredTimes.ts';
 import { isInexact, unquoteNumbers } from '../json/json.ts';
 import { CorrectableError, WrongTypeError } from './evaluationFailure.ts';
@@ -315,7 +316,10 @@ function replaceTimestamp(node: CelNode, expression: string): void {
   const call = node as unknown as { handle(values: unknown[], node: CelNode, evaluator: Evaluator): unknown };
   let toTimestamp: ((value: unknown) => unknown) | undefined;
   const evaluate: Evaluate = (evaluator, _node, context) => {
-    toTimestamp ??= createTimestampFunction((value) => call.handle([value], node, evaluator));
+    toTimestamp ??= createTimestampFunction(
+      (value) => call.handle([value], node, evaluator),
+      context.getValue('localZone') as Zone,
+    );
     const time = evaluator.run(argument, context);
     try {
       return toTimestamp(time);

@@ -6,6 +6,7 @@
 
 import { RE2JS } from 're2js';
 import { errorMessage } from '../../../base/errors.ts';
+import type { Zone } from '../../../base/time/pageTimeZone.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import { decodeUtf8 } from '../bytes.ts';
 import { type DecodedPayload, decodedText } from '../decoded.ts';
@@ -58,7 +59,10 @@ export type RecordTest = (record: StoredRecord) => boolean | EvaluationFailure;
 /** An undefined test matches all records. */
 export type CompiledFilter = { readonly test: RecordTest | undefined } | { readonly error: FilterError };
 
-export function compileFilter({ text, mode, matchCase }: MessageFilter): CompiledFilter {
+export function compileFilter(
+  { text, mode, matchCase }: MessageFilter,
+  zone: Zone = 'process',
+): CompiledFilter {
   if (text.trim() === '') {
     return { test: undefined };
   }
@@ -68,7 +72,7 @@ export function compileFilter({ text, mode, matchCase }: MessageFilter): Compile
     case 'regex':
       return compileRegex(text, matchCase);
     case 'expression':
-      return compileExpression(text);
+      return compileExpression(text, zone);
   }
 }
 

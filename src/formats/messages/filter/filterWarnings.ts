@@ -7,6 +7,7 @@
 
 import { isObject } from '../../../base/json/isObject.ts';
 import { findSimilarName } from '../../../base/text/findSimilarName.ts';
+import type { Zone } from '../../../base/time/pageTimeZone.ts';
 import { decodeUtf8, isReadableText } from '../bytes.ts';
 import type { StoredRecord } from '../message.ts';
 import type { FilterWarning } from './evaluationFailure.ts';
@@ -39,7 +40,7 @@ export class FilterWarningCollector {
   #missingCount: number;
 
   /** @param expressions valid filter expressions */
-  constructor(expressions: readonly string[]) {
+  constructor(expressions: readonly string[], zone: Zone = 'process') {
     const references = expressions.map(findFieldReferences);
     const fields = distinct(references.flatMap(({ named }) => named));
     const payloads = distinct(references.flatMap(({ numeric }) => numeric)).filter(
@@ -47,8 +48,8 @@ export class FilterWarningCollector {
     );
     this.#missingCount = expressions.length === 0 ? 0 : minEvaluatedCount;
     const mixedTypeFields = findMixedTypeFields(expressions);
-    this.#typeChecks = expressions.map((expression) => new TypeCheck(expression, mixedTypeFields));
-    this.#timeOrderChecks = expressions.map((expression) => new TimeOrderCheck(expression));
+    this.#typeChecks = expressions.map((expression) => new TypeCheck(expression, mixedTypeFields, zone));
+    this.#timeOrderChecks = expressions.map((expression) => new TimeOrderCheck(expression, zone));
     this.#checks = new Set([
       ...payloads.map((reference) => new NumberCheck(reference)),
       ...fields.map((reference) => new FieldCheck(reference)),

@@ -2,6 +2,8 @@
  * The message fields that expressions can use. They are computed lazily, because most expressions need no
  * JSON parsing.
  */
+
+import type { Zone } from '../../../base/time/pageTimeZone.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import { decodeUtf8 } from '../bytes.ts';
 import { type DecodedPayload, headerText, schemaFields } from '../decoded.ts';
@@ -50,13 +52,16 @@ export interface FilteredRecord extends StoredRecord {
 export class RecordFields {
   /** If true, JSON integers keep all their digits. This is slower, and few expressions need it. */
   readonly isExact: boolean;
+  /** The zone in which `timestamp()` reads a time that has none. */
+  readonly localZone: Zone;
   readonly #record: FilteredRecord;
   #value: unknown;
   #storedTimes: StoredTimes | undefined;
 
-  constructor(record: FilteredRecord, isExact = false) {
+  constructor(record: FilteredRecord, isExact = false, localZone: Zone = 'process') {
     this.#record = record;
     this.isExact = isExact;
+    this.localZone = localZone;
   }
 
   get key(): string | null {

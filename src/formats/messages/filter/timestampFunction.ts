@@ -1,7 +1,7 @@
 /** Implements `timestamp()` of filter expressions with the parser that fields and options use. */
 
 import { englishLocalizer } from '../../../base/localizer.ts';
-import { getPageTimeZone } from '../../../base/time/pageTimeZone.ts';
+import type { Zone } from '../../../base/time/pageTimeZone.ts';
 import { parseExistingDate, parseTime } from '../../../base/time/parseTime.ts';
 import { expandCompactTime, findTimeProblem } from '../../../base/time/pastedTime.ts';
 
@@ -16,18 +16,17 @@ const earlyYearPattern = /(?<![\d+]|:\d\d\.)00(?!00)\d\d(?!\d)/;
  */
 export function createTimestampFunction(
   callLibrary: (argument: unknown) => unknown,
+  zone: Zone,
 ): (argument: unknown) => unknown {
   let last: { readonly text: string; readonly date: unknown } | undefined;
-  // A running filter must not change when a page in another zone connects.
-  const options = { zone: 'local', localZone: getPageTimeZone() } as const;
   const parse = (text: string): unknown => {
-    const time = parseTime(text, options);
+    const time = parseTime(text, { zone });
     if (time !== undefined) return new Date(time);
     checkLibraryArgument(text);
     try {
       const date = callLibrary(text);
       // The library uses the zone of the process.
-      const localTime = parseTime(text, { ...options, allowsAmbiguous: true });
+      const localTime = parseTime(text, { zone, allowsAmbiguous: true });
       return localTime === undefined ? date : new Date(localTime);
     } catch (cause) {
       throw new Error(invalidDateMessage, { cause });
@@ -42,7 +41,7 @@ export function createTimestampFunction(
 
 /** @throws if `timestamp()` would fail for every message */
 export function checkConstantTime(text: string): void {
-  if (parseTime(text, { zone: 'local' }) === undefined) checkLibraryArgument(text);
+  if (parseTime(text, { zone: 'process' }) === undefined) checkLibraryArgument(text);
 }
 
 /** Rejects the texts that the library would misread, such as February 30 or an ambiguous zone. */
@@ -58,7 +57,7 @@ function checkLibraryArgument(text: string): void {
 export function suggestTimestampCall(source: string, value: unknown): string | undefined {
   if (typeof value === 'object') return undefined;
   const text = String(value);
-  const isTime = (candidate: string): boolean => parseTime(candidate, { zone: 'local' }) !== undefined;
+  const isTime = (candidate: string): boolean => parseTime(candidate, { zone: 'process' }) !== undefined;
   if (source.replace(/["']/g, '') === text) {
     const literal = expandCompactTime(text) ?? text;
     if (isTime(literal)) return `timestamp("${literal}")`;

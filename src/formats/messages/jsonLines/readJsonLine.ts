@@ -3,6 +3,7 @@
  * are parsed. Other keys and values share the memory of the input.
  */
 import { isObject } from '../../../base/json/isObject.ts';
+import type { Zone } from '../../../base/time/pageTimeZone.ts';
 import { parseTime } from '../../../base/time/parseTime.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import { isDecodingOfHeader } from '../formats/headers.ts';
@@ -58,26 +59,27 @@ const none: readonly never[] = [];
  * string, null or base64 object, its JSON text is sent exactly as written. Headers can also be one object or
  * a list of objects, and the timestamp can be a date.
  * @param bytes valid UTF-8, which must not change while the message is in use
+ * @param zone the zone of a timestamp that has none
  */
-export function readJsonLine(bytes: Buffer, start = 0, end = bytes.length): MessageParseResult {
+export function readJsonLine(bytes: Buffer, start = 0, end = bytes.length, zone?: Zone): MessageParseResult {
   const json = RawJson.scan(bytes, start, end);
   if (json === undefined) {
     const reason = findJsonError(bytes.toString('utf8', start, end)) ?? '';
     return { parseError: { template: 'This is not valid JSON: {0}', values: [reason], isSyntaxError: true } };
   }
   try {
-    return toMessage(json);
+    return toMessage(json, zone);
   } catch (error) {
     return toParseError(error);
   }
 }
 
 /** Like `readJsonLine`, for a string. Lone surrogates are escaped, because UTF-8 cannot represent them. */
-export function readJsonText(text: string): MessageParseResult {
+export function readJsonText(text: string, zone?: Zone): MessageParseResult {
   // This test is much faster than a pattern that reads code points.
-  if (!/[\ud800-\udfff]/.test(text)) return readJsonLine(Buffer.from(text));
+  if (!/[\ud800-\udfff]/.test(text)) return readJsonLine(Buffer.from(text), 0, undefined, zone);
   const escapeUnit = (unit: string): string => JSON.stringify(unit).slice(1, -1);
-  return readJsonLine(Buffer.from(text.replace(/\p{Surrogate}/gu, escapeUnit)));
+  return readJsonLine(Buffer.from(text.replace(/\p{Surrogate}/gu, escapeUnit)), 0, undefined, zone);
 }
 
 /** Returns the offset that a message had in the topic from which it was exported. */
@@ -98,11 +100,11 @@ export interface TextFields {
 }
 
 /** Returns the same result as `readJsonLine` for the JSON of the fields. */
-export function readTextFields(fields: TextFields): MessageParseResult {
+export function readTextFields(fields: TextFields, zone?: Zone): MessageParseResult {
   try {
     const message = {
       partition: parsePartition(fields.partition),
-      timestamp: parseTimestamp(fields.timestamp),
+      timestamp: parseTimestamp(fields.timestamp, zone),
       key: parseBytes(fields.key, 'key') ?? undefined,
       value: parseBytes(fields.value, 'value'),
       headers: parseHeaders(fields.headers),
@@ -132,11 +134,11 @@ class InvalidMessageError extends Error {
   }
 }
 
-function toMessage(json: RawJson): ParsedMessage {
+function toMessage(json: RawJson, zone: Zone | undefined): ParsedMessage {
   if (!json.isObject) throw new InvalidMessageError('This is not an object with a "value".');
   if (!json.has('value')) throw new InvalidMessageError('"value" is missing. Write null for a tombstone.');
   const partition = parsePartition(json.parse(json.find('partition')));
-  const timestamp = parseTimestamp(json.parse(json.find('timestamp')));
+  const timestamp = parseTimestamp(json.parse(json.find('timestamp')), zone);
   const key = readSide(json, 'key', exactFieldNames.key);
   const value = readSide(json, 'value', exactFieldNames.value);
   const headers = readHeaders(json);
@@ -215,11 +217,11 @@ function parsePartition(partition: unknown): number | undefined {
 }
 
 /** `null` means that the message has no timestamp. A missing field means the time of sending. */
-function parseTimestamp(timestamp: unknown): number | undefined {
+function parseTimestamp(timestamp: unknown, zone: Zone = 'process'): number | undefined {
   if (timestamp === undefined) return undefined;
   if (timestamp === null) return -1;
   const isDate = typeof timestamp === 'string' && /^\d{4}-\d\d/.test(timestamp);
-  const time = isDate ? parseTime(timestamp, { zone: 'local', hasUtcDates: true }) : timestamp;
+  const time = isDate ? parseTime(timestamp, { zone, hasUtcDates: true }) : timestamp;
   if (typeof time === 'number' && Number.isSafeInteger(time) && time >= -1) return time;
   if (!isDate)
     throw new InvalidMessageError('"{0}" must be milliseconds since 1970, a date, or null.', 'timestamp');

@@ -66,11 +66,12 @@ export async function checkExpectation(
     throw new RunError(l10n.t('The block does not select any partition. Check "partitions:".'));
   const expectation = readExpectation(block);
   const group = expectation.group && unwrap(substituteText(expectation.group.text, scope));
+  const zone = context.zones?.getLocalZone();
   const conditions = expectation.expressions.flatMap((expression) =>
-    unwrap(readConditions(expression, scope)),
+    unwrap(readConditions(expression, scope, zone)),
   );
   const readsValuesAsText = plan.valueFormat.name === 'string' && plan.valueFormat !== plainText;
-  const matchCounter = new MatchCounter(conditions, { ...expectation, readsValuesAsText });
+  const matchCounter = new MatchCounter(conditions, { ...expectation, readsValuesAsText }, zone);
   try {
     const starts = [
       ...(await resolveStartOffsets(plan, startOffsets, context)),

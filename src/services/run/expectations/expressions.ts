@@ -1,4 +1,6 @@
 /** Validates `@expect` expressions as written, and compiles them after substituting their variables. */
+
+import type { Zone } from '../../../base/time/pageTimeZone.ts';
 import {
   createProblem,
   type KafkaFile,
@@ -31,10 +33,11 @@ export function expressionProblems(file: KafkaFile): readonly KafkaFileProblem[]
 export function readConditions(
   expression: TextSpan,
   scope: VariableScope,
+  zone?: Zone,
 ): ValueOrProblem<readonly ExpressionCondition[]> {
   const substituted = substituteText(expression.text, scope, 'expression');
   if ('problem' in substituted) return substituted;
-  const compiled = compileConditions(substituted.value);
+  const compiled = compileConditions(substituted.value, zone);
   if ('conditions' in compiled) return { value: compiled.conditions };
   const template =
     'With its variables, the condition is {0}, which is not valid. Put text variables in quotes.';

@@ -1,6 +1,7 @@
 /** Counts the messages that match an expectation, and explains a failure. It retains only a few messages. */
 
 import type { Localizer } from '../../../base/localizer.ts';
+import type { Zone } from '../../../base/time/pageTimeZone.ts';
 import type { Expectation } from '../../../formats/kafkaFile/expectation.ts';
 import { type ExpressionCondition, formatFieldValue } from '../../../formats/messages/filter/conditions.ts';
 import { describeFilterWarning } from '../../../formats/messages/filter/describeFilterWarning.ts';
@@ -69,16 +70,19 @@ export class MatchCounter {
   /** The first message that matches only if types are ignored. */
   #typeMismatch: { readonly record: StoredRecord; readonly warnings: readonly FilterWarning[] } | undefined;
 
-  constructor(conditions: readonly ExpressionCondition[], expected: ExpectedCount) {
+  constructor(conditions: readonly ExpressionCondition[], expected: ExpectedCount, zone: Zone = 'process') {
     this.#conditions = conditions;
     this.#expected = expected;
     this.#firstPassConditions =
       expected.count === 0
         ? conditions.map((condition) =>
-            ignoreTypes(condition, (warnings) => this.#ignoredTypes.push(warnings)),
+            ignoreTypes(condition, zone, (warnings) => this.#ignoredTypes.push(warnings)),
           )
         : conditions;
-    this.#warningCollector = new FilterWarningCollector(conditions.map(({ text }) => text));
+    this.#warningCollector = new FilterWarningCollector(
+      conditions.map(({ text }) => text),
+      zone,
+    );
   }
 
   add(record: UnpackedRecord): void {

@@ -19,7 +19,7 @@ export async function forgetObservations(
   const items = [...latestByArrow.values()].map((observation): PickItem<readonly Observation[]> => {
     const { folder, program, kind, topic, seenAt } = observation;
     const service = program?.name ?? names.get(folder);
-    const date = formatTimestamp(seenAt, host.showsUtc(), l10n).slice(0, 'yyyy-mm-dd'.length);
+    const date = formatTimestamp(seenAt, l10n.getShownZone(), l10n).slice(0, 'yyyy-mm-dd'.length);
     return {
       label: kind === 'group' ? `${topic} → ${service}` : `${service} → ${topic}`,
       description: l10n.t('last seen {0}', date),

@@ -114,7 +114,7 @@ function createTimeItems(text: string, l10n: FormattingLocalizer, label = text):
 }
 
 export function parseResetTime(text: string, now: number, l10n: FormattingLocalizer): number | undefined {
-  const time = parseTimeField(text, now, l10n.showsUtc());
+  const time = parseTimeField(text, now, l10n.getShownZone());
   // In ListOffsets, negative timestamps have special meanings.
   return time === undefined ? undefined : Math.max(0, time);
 }

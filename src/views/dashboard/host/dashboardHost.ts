@@ -47,8 +47,8 @@ export interface DashboardHost extends HostDialogs {
   /** The BCP 47 tag for number formatting. */
   readonly language: string;
   readonly translations: Translations;
-  /** Returns true if times are shown in UTC. The user can change the setting at any time. */
-  showsUtc(): boolean;
+  /** Receives the zone of a page that has loaded. Absent if the host knows that zone from the start. */
+  setPageZone?(name: string): void;
   /** VS Code shows the texts in its diff editor, and a browser lists the fields. */
   showDiff(diff: MessageDiff): Promise<void>;
   /** Stores JSON values across restarts, such as saved filters and columns. */

@@ -3,6 +3,7 @@
  * not evaluate.
  */
 
+import { processZones, type UserZones } from '../../../base/time/pageTimeZone.ts';
 import type { EvaluationFailure, FilterWarning } from '../../../formats/messages/filter/evaluationFailure.ts';
 import { findFieldReferences } from '../../../formats/messages/filter/fieldReferences.ts';
 import { compileFilter, type RecordTest } from '../../../formats/messages/filter/filter.ts';
@@ -22,6 +23,7 @@ export class ActiveFilter {
   /** Undefined unless the filter is a text or a regular expression. */
   finder: MatchFinder | undefined;
   excerpts = new RowExcerpts();
+  readonly #zones: UserZones;
   #test: RecordTest | undefined;
   /** The text of the filter, if it is an expression. */
   #expressions: readonly string[] = [];
@@ -42,6 +44,10 @@ export class ActiveFilter {
     | { readonly input: readonly StoredRecord[]; readonly records: UnevaluatedRecords | null }
     | undefined;
 
+  constructor(zones = processZones) {
+    this.#zones = zones;
+  }
+
   /**
    * The predicate that selects the records to show. It normally accepts the records that match the filter.
    * After `showUnevaluated(true)`, it accepts only the records that the filter could not evaluate. undefined
@@ -51,7 +57,7 @@ export class ActiveFilter {
    * belong to another topic.
    */
   get test(): RecordTest | undefined {
-    const warningCollector = new FilterWarningCollector(this.#expressions);
+    const warningCollector = new FilterWarningCollector(this.#expressions, this.#zones.getLocalZone());
     this.#warningCollector = warningCollector;
     const test = this.#test;
     const reasons = this.#reasons;
@@ -81,7 +87,7 @@ export class ActiveFilter {
    * @param records the loaded records, whose fields determine the correction of an invalid expression
    */
   change(filter: MessageFilter, records: readonly StoredRecord[] = []): boolean {
-    const compiled = compileFilter(filter);
+    const compiled = compileFilter(filter, this.#zones.getLocalZone());
     this.error = 'error' in compiled ? refineCorrection(compiled.error, filter.text, records) : null;
     if ('error' in compiled) return false;
     this.#test = compiled.test;

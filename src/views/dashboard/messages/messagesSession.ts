@@ -61,7 +61,7 @@ export class MessagesSession implements ViewSession {
   readonly #trace: MessageTrace;
   readonly #deliveries: DeliveryWatcher;
   #order: MessagesOrder = 'time';
-  readonly #filter = new ActiveFilter();
+  readonly #filter: ActiveFilter;
   readonly #columns: RecordColumns;
   #typeColumn = new TypeColumn();
   /** A record of the trace while one is open, and otherwise a record of the list. */
@@ -76,6 +76,7 @@ export class MessagesSession implements ViewSession {
   constructor(frame: DashboardFrame, dependencies: MessagesDependencies) {
     this.#frame = frame;
     this.#viewState = dependencies.shown;
+    this.#filter = new ActiveFilter(dependencies.zones);
     this.#decoder = new MessagesDecoder(dependencies.topicSchemas);
     this.#saveSubscription = dependencies.topicSchemas.onDidSave(() => void this.#decodeAgain());
     this.#actions = new RecordActions(frame, dependencies, this.#decoder);
@@ -100,6 +101,7 @@ export class MessagesSession implements ViewSession {
       frame,
       source: this.#source,
       schemas: dependencies.topicSchemas,
+      zones: dependencies.zones,
       getOrder: () => recordOrders[this.#order],
       onChange: () => this.#schedulePost(),
       onListReplaced: () => this.#setPaused(false),

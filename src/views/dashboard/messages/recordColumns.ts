@@ -1,6 +1,7 @@
 /** The custom columns that the user added for a topic, and their cell values. */
 
 import type { UntypedStorage } from '../../../base/storedData/stateStorage.ts';
+import type { UserZones } from '../../../base/time/pageTimeZone.ts';
 import { compileSelector } from '../../../formats/messages/filter/expression.ts';
 import { collectFieldPaths, formatFieldPath } from '../../../formats/messages/filter/fieldPath.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
@@ -8,6 +9,7 @@ import { type ColumnsRequest, columnPath } from './messagesRequests.ts';
 
 export interface ColumnsDependencies {
   readonly workspaceState: UntypedStorage;
+  readonly zones: UserZones;
   /** Prompts for one of these paths or for any expression. Returns undefined if the user cancels. */
   pickColumn(paths: readonly string[]): Promise<string | undefined>;
 }
@@ -79,7 +81,7 @@ export class RecordColumns {
 
   #setPaths(paths: readonly string[]): void {
     const compiled = paths.flatMap((path) => {
-      const selector = compileSelector(path);
+      const selector = compileSelector(path, this.#deps.zones.getLocalZone());
       return 'read' in selector ? [{ path, read: selector.read }] : [];
     });
     this.#paths = compiled.map(({ path }) => path);

@@ -101,7 +101,7 @@ async function previewAndPublish(
     loadStated: createStatedLoader(target, encoders),
   };
   const reading = { fileName: file.name, format, overrides, encoders, schemaTarget, findRowTypes, l10n };
-  const content = new MessageFile(file, { ...reading, encoding, separator });
+  const content = new MessageFile(file, { ...reading, encoding, separator, zone: l10n.getLocalZone() });
   let choice: FileChoice | undefined;
   try {
     choice = await confirmAndSend(target, file.name, content, settings, approval);

@@ -130,7 +130,6 @@ function createAgreeingHost(output: unknown[]): DashboardHost {
     language: 'en',
     translations: {},
     l10n: createFormattingLocalizer(englishLocalizer, 'en'),
-    showsUtc: () => true,
     showDiff: async () => {},
     state: { get: (key) => state.get(key), update: async (key, value) => void state.set(key, value) },
     async confirm(options) {

@@ -24,7 +24,12 @@ describe('a tab of eddy ui', () => {
     const { cluster, project } = await opening;
     const services = { getInputs: () => ({ cluster, project }) };
     const socket = { isCongested: false, send: () => {} };
-    const tab = openTab(socket, { language: 'en', translations: {}, l10n: englishLocalizer }, services);
+    const tab = openTab(
+      socket,
+      { language: 'en', translations: {}, l10n: englishLocalizer },
+      'UTC',
+      services,
+    );
     const isPolled = async (): Promise<boolean> => {
       poll.mock.resetCalls();
       await clock.advance(1_500);

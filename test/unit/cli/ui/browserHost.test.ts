@@ -13,6 +13,7 @@ function createPage() {
   const host = new BrowserHost({
     send: (message) => sent.push(JSON.parse(JSON.stringify(message))),
     language: 'en',
+    zone: 'process',
     l10n: englishLocalizer,
     translations: {},
     onVisibilityChange: (isVisible) => visibility.push(isVisible),

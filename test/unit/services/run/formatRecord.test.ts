@@ -52,7 +52,11 @@ describe('formatRecord', () => {
 
   it('shows the timestamp in UTC on request, unless it is missing', () => {
     const firstLine = (timestamp: number, utc: boolean) =>
-      formatRecord({ ...record, timestamp }, { ...formats, utc }, englishLocalizer).split('\n')[0];
+      formatRecord(
+        { ...record, timestamp },
+        { ...formats, zone: utc ? 'utc' : 'process' },
+        englishLocalizer,
+      ).split('\n')[0];
     assert.equal(
       firstLine(Date.UTC(2026, 10, 2, 9, 5), true),
       'partition 2  offset 41  2026-11-02 09:05:00.000 UTC',

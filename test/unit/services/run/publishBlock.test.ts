@@ -193,7 +193,7 @@ describe('publishing a block', () => {
     } = await run(text, { env: { token } });
     assert.deepEqual(values, [JSON.stringify([token])]);
     assert.equal(
-      first && formatPublishedMessages(first, true, englishLocalizer),
+      first && formatPublishedMessages(first, 'utc', englishLocalizer),
       'partition 0  offset 0  1970-01-01 00:00:00.000 UTC\n    headers: a=••••\n    value: ["••••"]',
     );
     assert.match(failure, /••••/);

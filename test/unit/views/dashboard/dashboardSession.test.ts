@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { englishFormatter } from '../../../../src/base/formattingLocalizer.ts';
+import { processZones } from '../../../../src/base/time/pageTimeZone.ts';
 import { getDenialMemory } from '../../../../src/client/connection/denialMemory.ts';
 import { KafkaError, localError } from '../../../../src/client/errors.ts';
 import { errorCodes } from '../../../../src/formats/protocol/errors.ts';
@@ -117,7 +118,8 @@ describe('DashboardSession', () => {
       language: 'en',
       capabilities: [],
       l10n: englishFormatter,
-      showsUtc: () => false,
+      zones: processZones,
+      setPageZone: () => {},
       connection: () => (running ? cluster.connection : undefined),
       post: (message) => posted.push(structuredClone(message)),
       savePageState: async () => undefined,

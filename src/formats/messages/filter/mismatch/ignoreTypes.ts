@@ -1,5 +1,6 @@
 /** Compiles a variant of a condition in which `1001` equals `"1001"`, and `true` equals `"true"`. */
 
+import type { Zone } from '../../../../base/time/pageTimeZone.ts';
 import { unquoteNumbers } from '../../json/json.ts';
 import type { ExpressionCondition } from '../conditions.ts';
 import { detectValueType, type FilterWarning } from '../evaluationFailure.ts';
@@ -13,9 +14,10 @@ export type LazyWarnings = () => readonly FilterWarning[];
 /** @param onDifference called whenever a comparison has another result than in the original condition */
 export function ignoreTypes(
   condition: ExpressionCondition,
+  zone: Zone,
   onDifference: (warnings: LazyWarnings) => void,
 ): ExpressionCondition {
-  const compiled = compileExpression(condition.text, (root) => {
+  const compiled = compileExpression(condition.text, zone, (root) => {
     for (const comparison of findComparisons(root)) {
       if (!equalityOperators.includes(comparison.node.op)) continue;
       const resultIfEqual = comparison.node.op !== '!=';

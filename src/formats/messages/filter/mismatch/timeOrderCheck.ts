@@ -1,4 +1,6 @@
 /** Finds the comparisons that order two times as text, although their notations do not sort that way. */
+
+import type { Zone } from '../../../../base/time/pageTimeZone.ts';
 import { parseTime } from '../../../../base/time/parseTime.ts';
 import { expandCompactTime } from '../../../../base/time/pastedTime.ts';
 import type { StoredRecord } from '../../message.ts';
@@ -22,14 +24,16 @@ const zoneSuffix = /(?<=:\d\d[\d.]*) ?(?:Z|[+-]\d\d:?\d\d)(?:\[.*\])?$/;
 
 export class TimeOrderCheck {
   readonly #expression: string;
+  readonly #zone: Zone;
   readonly #open = new Set<Comparison>();
   readonly #mismatches: ComparedValues[] = [];
   readonly #evaluate: RecordTest | undefined;
   #evaluationCount = 0;
 
-  constructor(expression: string) {
+  constructor(expression: string, zone: Zone) {
     this.#expression = expression;
-    const compiled = compileExpression(expression, (root) => this.#instrument(root));
+    this.#zone = zone;
+    const compiled = compileExpression(expression, zone, (root) => this.#instrument(root));
     this.#evaluate = 'test' in compiled ? compiled.test : undefined;
   }
 
@@ -46,7 +50,7 @@ export class TimeOrderCheck {
     for (const comparison of findComparisons(root)) {
       const { node, other } = comparison;
       if (equalityOperators.includes(node.op)) continue;
-      if (other.op === 'value' && readTime(String(other.args)) === undefined) continue;
+      if (other.op === 'value' && readTime(String(other.args), this.#zone) === undefined) continue;
       this.#open.add(comparison);
       interceptComparison(comparison, (pairs, compare) => {
         for (const pair of pairs) this.#observe(pair);
@@ -60,7 +64,7 @@ export class TimeOrderCheck {
     if (!this.#open.has(comparison) || fieldValue === null || otherValue === null) return;
     if (typeof fieldValue !== 'string' || typeof otherValue !== 'string') {
       this.#open.delete(comparison);
-    } else if (sortsWronglyAsText(fieldValue, otherValue)) {
+    } else if (sortsWronglyAsText(fieldValue, otherValue, this.#zone)) {
       this.#open.delete(comparison);
       this.#mismatches.push(pair);
     }
@@ -68,11 +72,11 @@ export class TimeOrderCheck {
 }
 
 /** A prefix of the other notation, such as a date without its time of day, sorts correctly. */
-function sortsWronglyAsText(first: string, second: string): boolean {
+function sortsWronglyAsText(first: string, second: string, zone: Zone): boolean {
   // Two numbers can be IDs that only resemble times.
   if (/^\d+$/.test(first + second)) return false;
-  const firstTime = readTime(first);
-  const secondTime = readTime(second);
+  const firstTime = readTime(first, zone);
+  const secondTime = readTime(second, zone);
   if (firstTime === undefined || secondTime === undefined) return false;
   const firstLayout = toLayout(first);
   const secondLayout = toLayout(second);
@@ -85,8 +89,8 @@ function sortsWronglyAsText(first: string, second: string): boolean {
   return findOffsetMs(first, firstTime) !== findOffsetMs(second, secondTime);
 }
 
-function readTime(text: string): number | undefined {
-  return parseTime(expandCompactTime(text) ?? text, { zone: 'local' });
+function readTime(text: string, zone: Zone): number | undefined {
+  return parseTime(expandCompactTime(text) ?? text, { zone });
 }
 
 /** Returns `0000-00-00T00:00` for `2026-11-22T14:05Z`. */

@@ -2,6 +2,8 @@
  * Finds the comparisons of an expression whose two sides never had the same type. Each check ends
  * at the first message with equal types, so a correct filter usually costs one more evaluation in total.
  */
+
+import type { Zone } from '../../../../base/time/pageTimeZone.ts';
 import { decodeUtf8, isReadableText } from '../../bytes.ts';
 import type { StoredRecord } from '../../message.ts';
 import { detectValueType, type FilterWarning, type ValueType } from '../evaluationFailure.ts';
@@ -37,9 +39,9 @@ export class TypeCheck {
   readonly #evaluate: RecordTest | undefined;
   #evaluationCount = 0;
 
-  constructor(expression: string, ignoredFields: ReadonlySet<string>) {
+  constructor(expression: string, ignoredFields: ReadonlySet<string>, zone: Zone) {
     this.#expression = expression;
-    const compiled = compileExpression(expression, (root) => this.#instrument(root, ignoredFields));
+    const compiled = compileExpression(expression, zone, (root) => this.#instrument(root, ignoredFields));
     this.#evaluate = 'test' in compiled ? compiled.test : undefined;
   }
 

@@ -1,5 +1,6 @@
 /** Reads a message of another tool by converting it to Eddy's format. */
 import { isUtf8 } from 'node:buffer';
+import type { Zone } from '../../../../base/time/pageTimeZone.ts';
 import type { RecordSide } from '../../../schema/wire.ts';
 import { isJsonBytes, skipString } from '../../json/jsonScanner.ts';
 import { RawJson } from '../../json/rawJson.ts';
@@ -13,6 +14,8 @@ import { findToolField, hasSignature, viewerFields } from './toolLayouts.ts';
 export interface ToolReadOptions {
   readonly tool: ToolFormat;
   readonly line: number;
+  /** The zone of a timestamp that has none. */
+  readonly zone?: Zone | undefined;
   hasEncoder(side: RecordSide): boolean;
   /** In the template, `{0}` is the name of the tool and `{1}` is the line. */
   onNote(template: string): void;
@@ -61,7 +64,7 @@ export function readToolMessage(bytes: Buffer, options: ToolReadOptions): Messag
     onNote(
       '{0} seems to have replaced binary data with U+FFFD, first in line {1}. The original bytes are lost.',
     );
-  const parsed = readJsonLine(Buffer.from(converted));
+  const parsed = readJsonLine(Buffer.from(converted), 0, undefined, options.zone);
   return 'parseError' in parsed ? parsed : { ...parsed, unknownFields };
 }
 

@@ -1,6 +1,7 @@
 /** Runs the scanner with the filter, the time range and the formats of the Messages view. */
 
 import { forEachInSlices } from '../../../../base/async/slices.ts';
+import type { Zone } from '../../../../base/time/pageTimeZone.ts';
 import { createPrefilter } from '../../../../client/search/createPrefilter.ts';
 import { scanRanges } from '../../../../client/search/scanRanges.ts';
 import type { ScanRequest, ScanResult } from '../../../../client/search/scanRequest.ts';
@@ -22,6 +23,8 @@ export interface FilterScanOptions {
   readonly query: MessagesQuery;
   readonly topics: QueriedTopics;
   readonly filter: MessageFilter;
+  /** The zone with which `test` was compiled. */
+  readonly zone: Zone;
   readonly test: RecordTest;
   /** If true, the search finds the records that the filter cannot evaluate. */
   readonly onlyUnevaluated: boolean;
@@ -44,7 +47,7 @@ export class FilterScan {
   constructor(options: FilterScanOptions) {
     const { mode, text } = options.filter;
     this.#options = options;
-    this.#warningCollector = new FilterWarningCollector(mode === 'expression' ? [text] : []);
+    this.#warningCollector = new FilterWarningCollector(mode === 'expression' ? [text] : [], options.zone);
   }
 
   get warnings(): readonly FilterWarning[] {

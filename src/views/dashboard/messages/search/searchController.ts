@@ -3,6 +3,7 @@
  * messages in the list.
  */
 import { isDeepStrictEqual } from 'node:util';
+import type { UserZones } from '../../../../base/time/pageTimeZone.ts';
 import { compileFilter, type MessageFilter } from '../../../../formats/messages/filter/filter.ts';
 import { RecordList, type RecordOrder } from '../../../../formats/messages/recordList.ts';
 import type { DashboardFrame } from '../../viewSession.ts';
@@ -15,6 +16,7 @@ interface SearchControllerOptions {
   readonly frame: DashboardFrame;
   readonly source: MessagesSource;
   readonly schemas: TopicSchemas;
+  readonly zones: UserZones;
   getOrder(): RecordOrder;
   onChange(): void;
   /** Called after a search has opened or closed. */
@@ -86,8 +88,9 @@ export class SearchController {
   }
 
   #start(filter: MessageFilter, onlyUnevaluated: boolean, { isStopped = false } = {}): void {
-    const { frame, source, schemas, getOrder, onChange } = this.#options;
-    const compiled = compileFilter(filter);
+    const { frame, source, schemas, zones, getOrder, onChange } = this.#options;
+    const zone = zones.getLocalZone();
+    const compiled = compileFilter(filter, zone);
     // The view reports an invalid filter and a missing connection independently of the search.
     if ('error' in compiled || compiled.test === undefined || frame.connection === undefined) return;
     const search = new TopicSearch({
@@ -95,6 +98,7 @@ export class SearchController {
       query: source.query,
       topics: source.topics,
       filter,
+      zone,
       test: compiled.test,
       // The view's decoder stops whenever its query starts again.
       decoder: new MessagesDecoder(schemas),

@@ -107,7 +107,7 @@ function parseTimestamp(timestamp: unknown): number | undefined {
   if (timestamp === null) return -1;
   const time =
     typeof timestamp === 'string' && /^\d{4}-\d\d/.test(timestamp)
-      ? (parseTime(timestamp, { zone: 'local', hasUtcDates: true }) ?? Number.NaN)
+      ? (parseTime(timestamp, { zone: 'process', hasUtcDates: true }) ?? Number.NaN)
       : timestamp;
   if (typeof time === 'number' && Number.isSafeInteger(time) && time >= -1) return time;
   if (typeof timestamp === 'string' && Number.isNaN(time))

@@ -33,7 +33,6 @@ export class ScriptedHost implements Host.DashboardHost {
     this.#inputs = [...inputs];
   }
 
-  showsUtc = () => false;
   showDiff = async () => {};
   copyText = async () => undefined;
   openFile: Host.DashboardHost['openFile'] = async () => undefined;

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
+import { processZones } from '../../../../../src/base/time/pageTimeZone.ts';
 import { RecordDecoder } from '../../../../../src/client/formats/recordDecoder.ts';
 import type { Transaction } from '../../../../../src/formats/messages/message.ts';
 import type {
@@ -58,6 +59,7 @@ describe('MessagesSession', () => {
     };
     session = new MessagesSession(frame, {
       shown: new DashboardViewState(),
+      zones: processZones,
       copyText: async (text) => void copied.push(text),
       topicSchemas: {
         ...noSchemas,

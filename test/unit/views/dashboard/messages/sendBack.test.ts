@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
+import { processZones } from '../../../../../src/base/time/pageTimeZone.ts';
 import { localError } from '../../../../../src/client/errors.ts';
 import { SendError } from '../../../../../src/client/produce/send/sendError.ts';
 import type { RecordToSend } from '../../../../../src/formats/messages/message.ts';
@@ -91,6 +92,7 @@ describe('sending dead letters back', () => {
       },
       {
         shown: new DashboardViewState(),
+        zones: processZones,
         copyText: async () => undefined,
         topicSchemas: noSchemas,
         testMessages: noTestMessages,
