@@ -55,11 +55,38 @@ describe("the dashboard's header", () => {
       for (let count = 0; count < 12; count++)
         await producer.send({ topic: 'clicks', messages: [{ value: Buffer.alloc(900_000) }] });
       const slowed = page.locator('.strip .header-notice');
-      await slowed.getByText('Writes to clicks are slowed · waiting for billing').waitFor();
+      await slowed.getByText('Writes slowed · waiting for billing · clicks').waitFor();
       assert.match((await slowed.getAttribute('title')) ?? '', /catch up.*\n.*deletes unread messages/);
       await capture(page, 'header-slowed');
+      await slowed.click();
+      await page.waitForURL(/group=billing/);
     } finally {
       await Promise.all([consumer.disconnect(), producer.disconnect()]);
     }
+  });
+
+  it('leaves lost messages to Flow and Groups, which show them after the group has caught up', async () => {
+    const { page, brokers } = await bed.startCluster('--memory-limit', '16', '--topic', 'clicks:1');
+    const kafka = new Kafka({ brokers: [...brokers], logLevel: logLevel.NOTHING });
+    const [admin, producer] = [kafka.admin(), kafka.producer()];
+    const commit = (groupId: string, offset: string): Promise<void> =>
+      admin.setOffsets({ groupId, topic: 'clicks', partitions: [{ partition: 0, offset }] });
+    try {
+      await producer.connect();
+      await commit('billing', '0');
+      for (let count = 0; count < 30; count++)
+        await producer.send({ topic: 'clicks', messages: [{ value: Buffer.alloc(900_000) }] });
+      await commit('billing', '30');
+      await commit('audit', '30');
+    } finally {
+      await Promise.all([admin.disconnect(), producer.disconnect()]);
+    }
+    await openView(page, 'Flow');
+    const row = (groupId: string): Locator => page.getByRole('row', { name: groupId });
+    await row('billing').getByText('lost messages').waitFor();
+    assert.doesNotMatch(await row('audit').innerText(), /lost/);
+    await row('billing').getByText('billing', { exact: true }).click();
+    await page.getByText(/clicks that were deleted before the group billing committed them: \d+/).waitFor();
+    assert.equal(await page.locator('.header-notice').count(), 0);
   });
 });

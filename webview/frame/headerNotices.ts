@@ -2,12 +2,9 @@
 import * as l10n from '@vscode/l10n';
 import { html, type TemplateResult } from 'lit-html';
 import { type LimitNotice, listLimitNotices } from '../../src/cluster/diagnosis/describeLimitStatus.ts';
-import type {
-  DashboardViewId,
-  FaultNotice,
-  HeaderNotice,
-} from '../../src/views/dashboard/dashboardProtocol.ts';
+import type { FaultNotice, HeaderNotice } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { type IconName, icon } from '../controls/icons.ts';
+import { watchLinkedGroup } from '../practice/watchedGroup.ts';
 import { openView } from '../state/actions.ts';
 import * as state from '../state/state.ts';
 import { describeFault } from '../texts/describeFault.ts';
@@ -17,7 +14,8 @@ interface NoticeView {
   readonly text: string;
   /** The lines of the tooltip. */
   readonly details: readonly string[];
-  readonly opens: DashboardViewId;
+  /** The group that the notice opens. Without one, it opens Cluster. */
+  readonly groupId?: string | undefined;
 }
 
 export function renderHeaderNotices(): readonly TemplateResult[] {
@@ -26,9 +24,14 @@ export function renderHeaderNotices(): readonly TemplateResult[] {
       class="header-notice warn fact"
       type="button"
       title=${notice.details.join('\n')}
-      @click=${() => openView(notice.opens)}
+      @click=${() => openRemedy(notice)}
     >${icon(notice.icon)}<span class="cut">${notice.text}</span></button>`,
   );
+}
+
+function openRemedy({ groupId }: NoticeView): void {
+  openView(groupId === undefined ? 'cluster' : 'groups');
+  if (groupId !== undefined) watchLinkedGroup({ group: groupId, topic: '' });
 }
 
 function describeNotice(notice: HeaderNotice): NoticeView {
@@ -42,10 +45,11 @@ function describeNotice(notice: HeaderNotice): NoticeView {
 
 /** The header has room for one notice. Its tooltip has all of them. */
 function describeWrites(notices: readonly LimitNotice[]): NoticeView {
-  const { title, groupId } = notices[0] as LimitNotice;
-  const text = groupId === undefined ? title : `${title} · ${l10n.t('waiting for {0}', groupId)}`;
+  const { label, topic, groupId } = notices[0] as LimitNotice;
+  const cause = groupId === undefined ? undefined : l10n.t('waiting for {0}', groupId);
+  const text = [label, cause, topic].filter((part) => part !== undefined).join(' · ');
   const details = notices.flatMap((notice) => [notice.title, ...notice.details]);
-  return { icon: 'warning', text, details, opens: groupId === undefined ? 'cluster' : 'groups' };
+  return { icon: 'warning', text, details, groupId };
 }
 
 function describeFaults({ brokers, isRegistryUnavailable }: FaultNotice): NoticeView {
@@ -64,5 +68,5 @@ function describeFaults({ brokers, isRegistryUnavailable }: FaultNotice): Notice
   }
   if (isRegistryUnavailable) add(l10n.t('Schema registry made unavailable'));
   const text = labels.size === 1 ? l10n.t('Fault: {0}', ...labels) : l10n.t('{0} faults', labels.size);
-  return { icon: 'zap', text, details, opens: 'cluster' };
+  return { icon: 'zap', text, details };
 }

@@ -2,8 +2,10 @@
  * The state of the dashboard frame, and the handler that updates it from the host's messages. Each view has
  * its own state module. User actions are in `actions.ts`.
  */
+
 import { batch, computed } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
+import type { TrimmedTopic } from '../../src/base/kafka/limitStatus.ts';
 import type {
   ClusterChoices,
   ClusterSummary,
@@ -52,6 +54,8 @@ export const remoteName = computed(() => {
 /** The topic that was selected last, in any view. It may not exist. */
 export const selectedTopic = pageLifetime.signal('');
 export const notices = clusterLifetime.signal<readonly HeaderNotice[]>([]);
+/** The topics in which a limit has deleted messages before a group committed them. */
+export const lossyTopics = clusterLifetime.signal<readonly TrimmedTopic[]>([]);
 export const error = clusterLifetime.signal<DashboardError | null>(null);
 /** Incremented when the theme changes, so that canvases resolve their colours again. */
 export const theme = pageLifetime.signal(0);
@@ -108,6 +112,7 @@ export function receive(message: DashboardUpdate): void {
       break;
     case 'headerNotices':
       notices.value = message.notices;
+      lossyTopics.value = message.lossyTopics;
       break;
     case 'error':
       error.value = message.error;

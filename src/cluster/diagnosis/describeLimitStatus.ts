@@ -6,6 +6,9 @@ import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
 export interface LimitNotice {
   /** The effect, without a full stop. */
   readonly title: string;
+  /** The effect without the topic's name, which could hide it in a narrow place. */
+  readonly label: string;
+  readonly topic: string | undefined;
   /** The group that causes it. */
   readonly groupId: string | undefined;
   /** The cause and the remedies. */
@@ -18,7 +21,8 @@ export function listLimitNotices(status: LimitStatus | undefined, l10n: Localize
   const notices = (status?.throttledTopics ?? []).map((topic) => describeThrottledTopic(topic, l10n));
   const reasons = listFullReasons(status);
   if (reasons.length === 0) return notices;
-  return [{ title: l10n.t('The cluster rejects writes'), groupId: undefined, details: reasons }, ...notices];
+  const title = l10n.t('The cluster rejects writes');
+  return [{ title, label: title, topic: undefined, groupId: undefined, details: reasons }, ...notices];
 }
 
 /** Returns each notice as one line for a terminal or a log. */
@@ -52,6 +56,18 @@ export function describeLosses({ name, losses = [] }: TrimmedTopic, l10n: Locali
   return [...lines, l10n.t('Other groups that lost messages: {0}.', losses.length - maxNamedGroups)];
 }
 
+/** Returns one sentence for each topic in which the group has lost messages. */
+export function describeGroupLosses(
+  topics: readonly TrimmedTopic[],
+  groupId: string,
+  l10n: Localizer,
+): readonly string[] {
+  return topics.flatMap((topic) => {
+    const losses = topic.losses?.filter((loss) => loss.groupId === groupId) ?? [];
+    return describeLosses({ ...topic, losses }, l10n);
+  });
+}
+
 function describeThrottledTopic(
   { name, groupId, rejectionReason }: ThrottledTopic,
   l10n: Localizer,
@@ -60,12 +76,13 @@ function describeThrottledTopic(
     rejectionReason === undefined
       ? l10n.t('Writes to {0} are slowed', name)
       : l10n.t('Writes to {0} are rejected', name);
+  const label = rejectionReason === undefined ? l10n.t('Writes slowed') : l10n.t('Writes rejected');
   if (groupId === undefined) {
     const cause = l10n.t(
       'A group coordinator is unavailable, so a running group may still need the messages of {0}. Start the stopped brokers.',
       name,
     );
-    return { title, groupId, details: [cause] };
+    return { title, label, topic: name, groupId, details: [cause] };
   }
   const details = [
     l10n.t(
@@ -74,7 +91,10 @@ function describeThrottledTopic(
       name,
     ),
     l10n.t('Let the group catch up, or restart the cluster with a higher limit.'),
-    l10n.t('If you stop the group or set retention.bytes on {0}, Eddy deletes unread messages.', name),
+    l10n.t(
+      'If you stop the group, set retention.bytes on {0}, or restart eddy broker without --data-dir, Eddy deletes unread messages.',
+      name,
+    ),
   ];
-  return { title, groupId, details };
+  return { title, label, topic: name, groupId, details };
 }

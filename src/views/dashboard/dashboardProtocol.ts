@@ -5,6 +5,7 @@
  */
 
 import type { ListCompleteness } from '../../base/kafka/completeness.ts';
+import type { TrimmedTopic } from '../../base/kafka/limitStatus.ts';
 import type { ClusterUpdate } from './cluster/clusterProtocol.ts';
 import type { ClusterRequest } from './cluster/clusterRequests.ts';
 import type { ComparisonRequest, ComparisonUpdate } from './comparison/comparisonProtocol.ts';
@@ -122,7 +123,11 @@ export type FrameUpdate =
   | { readonly type: 'treeSelection'; readonly row: { readonly topic?: string; readonly group?: string } }
   | { readonly type: 'cluster'; readonly cluster: ClusterSummary }
   | { readonly type: 'clusters'; readonly clusters: ClusterChoices }
-  | { readonly type: 'headerNotices'; readonly notices: readonly HeaderNotice[] }
+  | {
+      readonly type: 'headerNotices';
+      readonly notices: readonly HeaderNotice[];
+      readonly lossyTopics: readonly TrimmedTopic[];
+    }
   | { readonly type: 'error'; readonly error: DashboardError | null };
 
 /** The position at which the Messages view starts to read a topic. */

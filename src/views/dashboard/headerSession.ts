@@ -1,4 +1,4 @@
-/** Reports the conditions of an Eddy cluster that affect every view, for the header of the dashboard. */
+/** Reports the conditions of an Eddy cluster that several views show: header notices and lost messages. */
 import type { LimitStatus } from '../../base/kafka/limitStatus.ts';
 import type { Fault, NodeStatus } from '../../cluster/server/control.ts';
 import type { NodeControl, ServiceStatus } from '../../services/clusters/embedded/clusterControl.ts';
@@ -55,7 +55,9 @@ export class HeaderSession implements ViewSession {
   }
 
   #post(): void {
-    this.#frame.postIfChanged({ type: 'headerNotices', notices: listNotices(this.#deps.control()) });
+    const status = this.#deps.control();
+    const lossyTopics = status?.memory?.trimmedTopics?.filter(({ losses = [] }) => losses.length > 0) ?? [];
+    this.#frame.postIfChanged({ type: 'headerNotices', notices: listNotices(status), lossyTopics });
   }
 }
 

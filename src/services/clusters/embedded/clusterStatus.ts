@@ -1,6 +1,7 @@
 /** The status of the local cluster, and its presentation in the status bar. Pure. */
 import type { Localizer } from '../../../base/localizer.ts';
 import type { ClusterSecurity } from '../../../client/model.ts';
+import { listLimitNotices } from '../../../cluster/diagnosis/describeLimitStatus.ts';
 import type { MemoryStatus, NodeStatus, RegistryStatus } from '../../../cluster/server/control.ts';
 import type { SavedCluster } from '../../savedClusters/savedCluster.ts';
 import type { AttachedCluster } from './attachedClusterMonitor.ts';
@@ -166,6 +167,7 @@ function runningView(
     ...(faultyCount === 0 ? [] : [l10n.t('Brokers with injected faults: {0}', faultyCount)]),
     ...(isRegistryUnavailable ? [l10n.t('Schema registry made unavailable')] : []),
     ...(memory === undefined ? [] : [formatMemoryUsage(memory, l10n)]),
+    ...listLimitNotices(memory, l10n).flatMap(({ title, details }) => [title, ...details]),
   ].join('\n');
   if (runningCount < nodes.length) {
     const text = l10n.t('Kafka: {0} of {1} brokers', runningCount, nodes.length);
@@ -176,6 +178,8 @@ function runningView(
       memory.limitCause === undefined ? l10n.t('Kafka: memory full') : l10n.t('Kafka: storage full');
     return { text: `$(warning) ${text}`, tooltip, severity: 'warning' };
   }
+  if (memory?.refusing === true)
+    return { text: `$(warning) ${l10n.t('Kafka: writes rejected')}`, tooltip, severity: 'warning' };
   if (faultyCount > 0) {
     const text =
       faultyCount === 1 ? l10n.t('Kafka: 1 faulty broker') : l10n.t('Kafka: {0} faulty brokers', faultyCount);

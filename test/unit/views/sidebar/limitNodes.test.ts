@@ -11,11 +11,13 @@ describe('the limit in the side bar', () => {
       { limitBytes: 1, throttledTopics: [{ name: 'orders', groupId: 'billing' }] },
       l10n,
     );
+    // A side bar is too narrow for the effect and two names in one row.
     assert.deepEqual(
-      [row?.view.label, row?.view.description],
-      ['Writes to orders are slowed', 'waiting for billing'],
+      [row, ...(row?.children ?? [])].map((node) => node?.view.label),
+      ['Writes slowed', 'orders', 'waiting for billing'],
     );
-    assert.match(row?.view.tooltip ?? '', /catch up.*\n.*deletes unread messages/);
+    assert.equal(row?.view.collapsible, 'expanded');
+    assert.match(row?.view.tooltip ?? '', /catch up.*\n.*restart.*deletes unread messages/);
   });
 
   it('marks only a group that has lost messages', () => {
@@ -23,6 +25,7 @@ describe('the limit in the side bar', () => {
       label: 'billing',
       description: 'caught up',
       tooltip: 'billing',
+      icon: 'pass',
       accessibilityLabel: 'billing',
     };
     const row = { id: 'group', target: {}, view, children: [] } as unknown as TreeNode;
@@ -34,6 +37,7 @@ describe('the limit in the side bar', () => {
     assert.equal(markLostMessages(row, 'audit', status, l10n), row);
     const marked = markLostMessages(row, 'billing', status, l10n).view;
     assert.equal(marked.description, 'caught up · lost messages');
+    assert.deepEqual([marked.icon, marked.color], ['history', 'list.warningForeground']);
     assert.match(marked.tooltip ?? '', /orders .* billing .*: 12\./);
   });
 });

@@ -88,6 +88,18 @@ describe('status bar', () => {
     assert.match(view.tooltip, /Memory: .*producers get errors/i);
   });
 
+  it('warns while a backlog rejects the writes to one topic, and names its group', () => {
+    const slowed = { name: 'orders', groupId: 'billing' };
+    assert.equal(statusBarView(withMemory({ throttledTopics: [slowed] }), l10n).severity, 'none');
+    const throttledTopics = [{ ...slowed, rejectionReason: 'Behind.' }];
+    const view = statusBarView(
+      withMemory({ refusing: true, rejectionReasons: ['Behind.'], throttledTopics }),
+      l10n,
+    );
+    assert.deepEqual([view.text, view.severity], ['$(warning) Kafka: writes rejected', 'warning']);
+    assert.match(view.tooltip, /Writes to orders are rejected\n.*billing/);
+  });
+
   it('shows the reason for a failure', () => {
     const view = statusBarView({ kind: 'failed', reason: 'assertion failed' }, l10n);
     assert.equal(view.severity, 'error');
