@@ -1,0 +1,155 @@
+/** Writes the same rows in each layout and encoding in which users save messages. */
+import iconv from 'iconv-lite';
+
+export interface InputPlan {
+  readonly layout: LayoutName;
+  readonly rowCount: number;
+  readonly separator: string;
+  readonly lineEnd: string;
+  readonly endsWithLineEnd: boolean;
+  readonly language: keyof typeof languages;
+  /** `utf16` has no byte order mark, and `legacy` is the code page of the language. */
+  readonly encoding: 'utf8' | 'markedUtf8' | 'markedUtf16' | 'utf16' | 'legacy';
+  /** If true, the command line names an encoding that has no mark. */
+  readonly statesEncoding: boolean;
+  /** If true, the name ends with `.txt` instead of the layout's usual extension. */
+  readonly hasTextName: boolean;
+}
+
+export interface Input {
+  readonly fileName: string;
+  readonly bytes: Buffer;
+  /** The options of `eddy publish`. */
+  readonly options: readonly string[];
+}
+
+export interface Row {
+  readonly id: number;
+  readonly name: string;
+  readonly price: number;
+}
+
+export interface InputMessage {
+  readonly key?: string;
+  readonly value: string | null;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+interface Layout {
+  readonly extension: string;
+  readonly options?: readonly string[];
+  /** A comma in a line of a table stands for its separator, and `¸` for a comma in a cell. */
+  readonly isTable?: true;
+  toLines(rows: readonly Row[]): readonly string[];
+}
+
+const languages = {
+  english: { codePage: 'windows-1252', names: ['Desk lamp', 'Chair', 'Oak shelf'] },
+  korean: { codePage: 'euc-kr', names: ['탁상 조명', '의자', '참나무 선반'] },
+  german: { codePage: 'windows-1252', names: ['Tischlämpchen', 'Bürostuhl', 'Großes Regal'] },
+} as const;
+
+const header = 'id,name,price';
+const toCells = ({ id, name, price }: Row): string => `${id},${name},${price}`;
+const toJson = (value: unknown): string => JSON.stringify(value);
+const quote = (text: string): string => `"${text.replaceAll('"', '""').replaceAll(',', '¸')}"`;
+const format = (value: unknown): readonly string[] => JSON.stringify(value, undefined, 2).split('\n');
+
+function table(above: readonly string[], toLine = toCells, below: readonly string[] = []): Layout {
+  return { extension: 'csv', isTable: true, toLines: (rows) => [...above, ...rows.map(toLine), ...below] };
+}
+
+function lines(extension: string, toLine: (row: Row) => string, ...options: readonly string[]): Layout {
+  return { extension, options, toLines: (rows) => rows.map(toLine) };
+}
+
+const layouts = {
+  lines: lines('log', ({ id, name }) => `sold ${name}, order ${id}`),
+  colouredLines: lines('out', ({ name }) => `\x1b[32mINFO\x1b[0m ${name}`),
+  bracketLines: lines('dat', ({ id, name }) => `[worker-${id}] ${name}`),
+  numbers: lines('dat', ({ id }) => String(id)),
+  keyedLines: lines('txt', (row) => `${toKey(row)}:${toJson(row)}`, '--key-separator', ':'),
+  values: lines('jsonl', toJson),
+  keyField: lines('ndjson', toJson, '--key-field', 'id'),
+  spacedValues: { extension: 'jsonl', toLines: (rows) => rows.flatMap((row) => ['', toJson(row)]) },
+  messages: lines('jsonl', (row) => toJson({ ...toMessage(row, 'messages'), value: row })),
+  tombstones: lines('jsonl', (row) => toJson(toMessage(row, 'tombstones'))),
+  export: lines('jsonl', (row) =>
+    toJson({ partition: 0, offset: row.id - 1, key: toKey(row), value: toJson(row), headers: [['a', 'b']] }),
+  ),
+  kcatExport: lines('json', (row) => {
+    const place = { topic: 'old', partition: 0, offset: row.id, tstype: 'create', ts: Date.UTC(2026, 0) };
+    return toJson({ ...place, broker: 1, key: toKey(row), payload: toJson(row) });
+  }),
+  array: { extension: 'json', toLines: format },
+  arrayInOneLine: { extension: 'json', toLines: (rows) => [toJson(rows)] },
+  arrayOfMessages: { extension: 'json', toLines: (rows) => format(rows.map((row) => toMessage(row))) },
+  formattedValues: { extension: 'json', toLines: (rows) => rows.flatMap(format) },
+  xml: {
+    extension: 'xml',
+    toLines: (rows) => ['<items>', ...rows.map(({ name }) => `  <item>${name}</item>`), '</items>'],
+  },
+  whole: lines('md', ({ name }) => `- ${name}`, '--format', 'whole'),
+  binary: lines('bin', ({ name }) => `\x08\x02\x12${name}\0`),
+  table: table([header]),
+  quotedTable: table([header], (row) => `${row.id},${quote(`${row.name}, 5"\nnew; a|b`)},${row.price}`),
+  tableWithLists: table([`${header},tags`], (row) => `${toCells(row)},${row.id % 2 ? 'a;b' : 'c'}`),
+  decimalCommas: table(
+    [header],
+    ({ id, name, price }) => `${id},${name},${quote(`${price}`.replace('.', ','))}`,
+  ),
+  declaredSeparator: table(['sep=,', header]),
+  title: table(['Stock list', header]),
+  longTitle: table(['Stock list', 'North warehouse', 'All prices in EUR', '', header]),
+  paddedTitle: table(['Stock list,,', ',,', header]),
+  labelledTitle: table(['Printed on:,2026-03-01', '', header]),
+  twoTables: table(['store,city', '1,Bonn', '2,Busan', '', header]),
+  footnote: table([header], toCells, ['', 'Source: inventory']),
+  shortRows: table([`${header},note`], (row) => (row.id % 2 ? toCells(row) : `${toCells(row)},sale`)),
+  trailingSeparators: table([`${header},`], (row) => `${toCells(row)},`),
+  oneColumn: table(['name'], ({ name }) => name),
+  messageTable: table(['key,value'], (row) => `${toKey(row)},${row.id % 3 ? quote(toJson(row)) : ''}`),
+} satisfies Record<string, Layout>;
+
+export type LayoutName = keyof typeof layouts;
+export const layoutNames = Object.keys(layouts) as readonly LayoutName[];
+
+export function createRows(count: number, language: InputPlan['language']): readonly Row[] {
+  const { names } = languages[language];
+  return Array.from({ length: count }, (_, index) => ({
+    id: index + 1,
+    name: names[index % names.length] ?? '',
+    price: (index % 90) + 0.25,
+  }));
+}
+
+export function toKey({ id }: Row): string {
+  return `item-${id}`;
+}
+
+/** Returns the input of a front end that takes messages instead of a file. */
+export function createMessages({ layout, rowCount, language }: InputPlan): readonly InputMessage[] {
+  return createRows(rowCount, language).map((row) => toMessage(row, layout));
+}
+
+export function createInput(plan: InputPlan): Input {
+  const { extension, isTable, toLines, options = [] }: Layout = layouts[plan.layout];
+  const rows = createRows(plan.rowCount, plan.language);
+  let text = toLines(rows).join(plan.lineEnd) + (plan.endsWithLineEnd ? plan.lineEnd : '');
+  if (isTable) text = text.replaceAll(',', plan.separator).replaceAll('¸', ',');
+  const usualExtension = isTable && plan.separator === '\t' ? 'tsv' : extension;
+  const fileName = `input.${plan.hasTextName ? 'txt' : usualExtension}`;
+  const addBOM = plan.encoding.startsWith('marked');
+  let encoding = /utf16/i.test(plan.encoding) ? 'utf-16le' : 'utf-8';
+  if (plan.encoding === 'legacy') encoding = languages[plan.language].codePage;
+  const isStated = plan.statesEncoding && !addBOM && encoding !== 'utf-8';
+  const bytes = iconv.encode(text, encoding, { addBOM });
+  return { fileName, bytes, options: isStated ? [...options, '--encoding', encoding] : options };
+}
+
+function toMessage(row: Row, layout: LayoutName = 'messages'): InputMessage {
+  if (layout === 'tombstones') return { key: toKey(row), value: null };
+  if (layout === 'lines') return { key: toKey(row), value: `sold ${row.name}` };
+  if (layout === 'messages') return { key: toKey(row), value: toJson(row), headers: { source: 'shop' } };
+  return { value: toJson(row) };
+}
