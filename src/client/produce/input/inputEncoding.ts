@@ -3,6 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import { createDecoder } from '../../../base/text/decodeText.ts';
 import { findLocaleEncoding, getEncodingName, type TextEncoding } from '../../../base/text/textEncoding.ts';
 import { FileSyntaxError, type LineErrorCode } from '../../../formats/messages/lineError.ts';
+import type { InputBytes } from './inputBytes.ts';
 
 export interface TextReading {
   readonly encoding: TextEncoding;
@@ -54,6 +55,22 @@ function readExample(line: Buffer, encoding: TextEncoding): string | undefined {
   const text = decoded.replace(/\s+/g, ' ').trim();
   if (/[\p{Cc}\uFFFD]/u.test(text)) return undefined;
   return `${start > 0 ? '…' : ''}${text.slice(0, maxExampleLength)}${text.length > maxExampleLength ? '…' : ''}`;
+}
+
+/**
+ * Lines and binary data keep their bytes, but UTF-16 would be split inside its characters, or not at all.
+ * @throws {TextEncodingError} if the start of the input is text in UTF-16
+ */
+export async function rejectUtf16(input: InputBytes): Promise<void> {
+  const start = await input.peek(maxExaminedBytes);
+  const countSpaces = (text: string): number => text.match(/[ \r\n]/g)?.length ?? 0;
+  for (const encoding of ['utf16le', 'utf16be']) {
+    const text = createDecoder(encoding).write(start);
+    if (/[^\P{Cc}\s]|\uFFFD/u.test(text) || text.replace(/\P{ASCII}/gu, '').length < 2) continue;
+    // A zero byte in other data can also be next to a space or a line ending, but not next to most of them.
+    if (countSpaces(text) > countSpaces(start.toString('latin1')) / 2)
+      throw TextEncodingError.at(1, start, undefined);
+  }
 }
 
 /**

@@ -7,6 +7,7 @@ import { checkXml } from '../../../formats/messages/input/xmlDocument.ts';
 import { FileSyntaxError } from '../../../formats/messages/lineError.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import type { InputBytes } from './inputBytes.ts';
+import { rejectUtf16 } from './inputEncoding.ts';
 
 export const linesRemedy: Remedy = {
   option: 'format',
@@ -31,7 +32,7 @@ export function isBinary(bytes: Buffer): boolean {
 /**
  * Reads the whole input only if its first line can start one value.
  * @param hasTextName true if the file's name, such as `app.log`, excludes binary data
- * @throws {FileSyntaxError} if the input can be both
+ * @throws {FileSyntaxError} if the input can be both, or can be UTF-16 without a byte order mark
  */
 export async function isOneValue(
   input: InputBytes,
@@ -42,7 +43,9 @@ export async function isOneValue(
     if (checkXml((await input.peekAll()).toString().trim()) === 'complete') return true;
     throw ambiguousValueError(1);
   }
-  if (hasTextName || !(await mayStartBinaryValue(input))) return false;
+  if (!hasTextName && !(await mayStartBinaryValue(input))) return false;
+  await rejectUtf16(input);
+  if (hasTextName) return false;
   const bytes = await input.peekAll();
   // MessagePack and Protobuf with only strings have no control characters.
   if (isLikelyMessagePack(bytes) || (bytes[0] === lineFeed && readRawFields(bytes) !== undefined))

@@ -144,8 +144,9 @@ class MessageReader {
         return yield* readTable(input, this.#options, { toMessage, toValueMessage });
       }
       // A log can mix JSON and any other text.
-      const allowsZero = layout === 'values' && !this.#hasJsonName();
-      const isRaw = layout === 'text' || layout === 'kcat';
+      const allowsZero = layout === 'text' || (layout === 'values' && !this.#hasJsonName());
+      // UTF-16 is never raw data, so a single CR ends its lines, as in a table.
+      const isRaw = layout === 'kcat' || (layout === 'text' && !input.encoding?.startsWith('utf16'));
       for await (const block of isRaw ? input.readBytes() : input.readUtf8({ allowsZero })) {
         if (layout === 'json') yield this.#readMessageLines(block);
         else

@@ -128,8 +128,12 @@ export function nameColumns(table: CsvTable): CsvTable {
   return { ...table, names: names.slice(0, names.findLastIndex((name) => name !== '') + 1) };
 }
 
-/** In a table of data, the last columns need no name, and a row can omit its empty last cells. */
+/**
+ * In a table of data, the last columns need no name, and a row can omit its empty last cells.
+ * @throws {FileSyntaxError} if its title can be another table
+ */
 export function toDataTable(table: CsvTable): CsvTable {
+  checkTitle(table);
   // A single name with separators after it can be a title.
   const names = table.names.length > 1 ? table.header.cells.map(({ text }) => text.trim()) : table.names;
   return nameColumns({ ...table, names, allowsShortRows: true });
@@ -186,6 +190,21 @@ function findHeader(
     }
   }
   return header;
+}
+
+/** Two consecutive lines with several cells can be a header and its row. */
+function checkTitle({ header, parse }: CsvTable): void {
+  let previous: CsvRow | undefined;
+  for (const row of parse()) {
+    if (row.line >= header.line) return;
+    const hasCells = countCells(row) > 1 && !isEmpty(row);
+    if (hasCells && previous !== undefined) {
+      const template =
+        'This can be a title or another table above the header in line {0}. Remove these lines, or save each table in its own file.';
+      throw new FileSyntaxError(previous.line, template, header.line);
+    }
+    previous = hasCells ? row : undefined;
+  }
 }
 
 function createTable(text: LargeText, separator: string, { line }: CsvRow, hasTitle: boolean): CsvTable {

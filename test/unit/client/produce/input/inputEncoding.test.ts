@@ -69,6 +69,41 @@ describe('a message file in a legacy encoding', () => {
       }
   });
 
+  it('offers UTF-16 for lines that do not start with two ASCII characters', async () => {
+    for (const start of ['\r', '\t', 'a\n', 'Öl ', '의자 ', '中文', 'да '])
+      for (const lineEnd of ['\n', '\r\n', '\r'])
+        for (const encoding of ['utf16le', 'utf16be'])
+          for (const fileName of ['a.txt', 'a.dat']) {
+            const text = `${start}12${lineEnd}${start}34${lineEnd}`;
+            const readings = await listReadings(iconv.encode(text, encoding), fileName, 'en');
+            const expected = `${encoding} ${text.trim().split(/\s/)[0]}`;
+            assert.ok(
+              readings.some((reading) => reading.startsWith(expected)),
+              JSON.stringify([text, encoding, fileName]),
+            );
+          }
+  });
+
+  it('offers UTF-16 for a text file that has the byte of a line feed in its first character', async () => {
+    const readings = await listReadings(iconv.encode('上海 12\n北京 34\n', 'utf16be'), 'a.txt', 'en');
+    assert.ok(readings.includes('utf16be 上海 12 北京 34'), readings.join());
+  });
+
+  it('ends a line of UTF-16 at a single CR, which the bytes of other lines retain', async () => {
+    const text = '\uFEFFOslo\rBern\r';
+    for (const options of [{}, { fileName: 'a.txt' }]) {
+      assert.deepEqual((await read([Buffer.from(text, 'utf16le')], options)).values, ['Oslo', 'Bern']);
+      assert.deepEqual((await read([Buffer.from(text)], options)).values, ['Oslo\rBern']);
+    }
+  });
+
+  it('does not take a log or binary data with a few zero bytes for UTF-16', async () => {
+    const log = await read([Buffer.from('got id=12\0\nsent it to \0 the shop\n')], { fileName: 'a.log' });
+    assert.deepEqual(log.values, ['got id=12\0', 'sent it to \0 the shop']);
+    const avro = '\x02\x04ab\n\0';
+    assert.deepEqual((await read([Buffer.from(avro)], { fileName: 'a.dat' })).values, [avro]);
+  });
+
   it('converts plain lines from a given encoding, also if they are valid UTF-8 or a chunk splits them', async () => {
     const bytes = iconv.encode('치킨\n', 'cp949');
     const { values } = await read([bytes.subarray(0, 1), bytes.subarray(1)], { encoding: 'euckr' });

@@ -171,7 +171,7 @@ describe('the lines around the rows of a table', () => {
       'Loans\n',
       'Loans,,\nMay,,\n',
       'A\nB\nC\nD\n\n',
-      'Source,Bank\nDay,Monday\n\n',
+      'Source,Bank\n\nDay,Monday\n\n',
       'Loans,May,\n,,\n',
     ]) {
       const { values, notes } = await read(`${title}a,b,c\nx,y,1\n`);
@@ -179,6 +179,13 @@ describe('the lines around the rows of a table', () => {
       assert.match(notes, /above the header/);
     }
   });
+
+  for (const above of ['shop,city\n1,Bonn\n\n', 'Shops\nshop,city,\nNorth,Bonn,\nSouth,Ulm,\n,,\n'])
+    it(`are no title if they can be another table: ${JSON.stringify(above)}`, async () => {
+      const { values, error } = await read(`${above}a,b,c\nx,y,1\n`);
+      assert.deepEqual(values, []);
+      assert.match(error, /^[12] This can be a title or another table above the header in line [46]\./);
+    });
 
   for (const [text, line] of [
     ['street\nOak Lane\nMill Road\nLeeds, West\nYork, East\n', 4],
