@@ -101,7 +101,8 @@ export async function withCluster(
   const resolved = await resolveCluster(cluster);
   const { isChange, security } = cluster;
   const profile = { ...resolved.profile, ...selectNaming(cluster, resolved), ...(security && { security }) };
-  const registry = profile.schemaRegistry;
+  const registry =
+    profile.schemaRegistry && new RegistryClient(profile.schemaRegistry, profile.readOnlyReason);
   const note = formatAddressNote(resolved);
   if (isChange) printError(note);
   // A pipeline that publishes to the address in its own arguments stays silent.
@@ -111,7 +112,7 @@ export async function withCluster(
   const service = new TerminalClient({ ...profile, beforeWrite }, isAddressKnown ? undefined : note);
   try {
     if (cluster.canDelete) await checkClusterOwner(service, resolved, cluster.file);
-    const code = await work(service, registry && new RegistryClient(registry, profile.readOnlyReason));
+    const code = await work(service, registry);
     if (code === 3) reportClosedPort(resolved, cluster.file);
     return code;
   } catch (error) {
@@ -126,6 +127,7 @@ export async function withCluster(
     reportClosedPort(resolved, cluster.file);
     return 3;
   } finally {
+    registry?.close();
     await service.close();
   }
 }

@@ -49,6 +49,7 @@ export class RegistryClient implements RegistryAdmin {
   readonly #nativeProfile: RegistryProfile;
   readonly #readOnlyReason: string | undefined;
   readonly #requireOpen: (() => void) | undefined;
+  readonly #closed = new AbortController();
 
   /**
    * @param readOnlyReason if set, every change is rejected with this message
@@ -65,6 +66,11 @@ export class RegistryClient implements RegistryAdmin {
     this.#nativeProfile = { ...profile, url: profile.url.replace(apicurioPath, '/apis/registry/v2') };
     this.#readOnlyReason = readOnlyReason;
     this.#requireOpen = requireOpen;
+  }
+
+  /** Cancels the requests that no caller has awaited, because they would delay the end of the process. */
+  close(): void {
+    this.#closed.abort();
   }
 
   async subjects(withDeleted = false): Promise<readonly string[]> {
@@ -318,6 +324,7 @@ export class RegistryClient implements RegistryAdmin {
     return sendGuardedRegistryRequest(getRegistryDenials(this.#profile), this.#nativeProfile, {
       method: 'GET',
       path,
+      closed: this.#closed.signal,
     });
   }
 
@@ -330,6 +337,7 @@ export class RegistryClient implements RegistryAdmin {
       method,
       path,
       body,
+      closed: this.#closed.signal,
     });
   }
 

@@ -6,15 +6,18 @@ import { RejectedClientError } from '../errors.ts';
 import type { RegistryProfile, RegistryResponse } from '../model.ts';
 import { type Method, sendRegistryRequest } from './registryHttp.ts';
 
+interface GuardedRequest {
+  readonly method: Method;
+  readonly path: string;
+  readonly body?: object | undefined;
+  readonly closed: AbortSignal;
+}
+
 /** In the background, returns the stored result of a denied request. A rejected login does not expire. */
 export async function sendGuardedRegistryRequest(
   denials: RegistryDenials,
   profile: RegistryProfile,
-  {
-    method,
-    path,
-    body,
-  }: { readonly method: Method; readonly path: string; readonly body?: object | undefined },
+  { method, path, body, closed }: GuardedRequest,
 ): Promise<RegistryResponse> {
   // A gateway may accept a login for only one of Apicurio's two APIs, so each URL has its own entry.
   const loginKey = profile.url;
@@ -25,7 +28,7 @@ export async function sendGuardedRegistryRequest(
     const denial = denials.get(requestKey);
     if (denial !== undefined && isRecentCheck(denial.at)) return await denial.response;
   }
-  const response = sendRegistryRequest(profile, method, path, body);
+  const response = sendRegistryRequest(profile, method, path, body, closed);
   const storeDenial = (key: string) => denials.set(key, { response, at: monotonicNow() });
   const { status } = await response.catch((error: Error) => {
     if (error.cause instanceof RejectedClientError) storeDenial(loginKey);

@@ -31,6 +31,7 @@ const provenProfiles = new WeakSet<RegistryProfile>();
  * Retries a temporary error response, except in the background, where the next poll repeats the request.
  * @param path appended to the registry's URL without normalization, so a subject named `..` cannot change the
  * route
+ * @param closed cancels the request
  * @throws {RegistryError} if there is no response
  */
 export async function sendRegistryRequest(
@@ -38,13 +39,14 @@ export async function sendRegistryRequest(
   method: Method,
   path: string,
   body?: object,
+  closed?: AbortSignal,
 ): Promise<RegistryResponse> {
   for (const delayMs of isInBackground() ? [] : retryDelaysMs) {
-    const response = await sendOnce(profile, method, path, body);
+    const response = await sendOnce(profile, method, path, body, closed);
     if (!isTemporaryFailure(response)) return response;
     await sleep(delayMs);
   }
-  return await sendOnce(profile, method, path, body);
+  return await sendOnce(profile, method, path, body, closed);
 }
 
 /** HTTP 501 means that the registry lacks the route. */
@@ -56,7 +58,8 @@ async function sendOnce(
   profile: RegistryProfile,
   method: Method,
   path: string,
-  body?: object,
+  body: object | undefined,
+  closed: AbortSignal | undefined,
 ): Promise<RegistryResponse> {
   if (profile.tlsProblem !== undefined)
     throw new RegistryError(
@@ -70,9 +73,10 @@ async function sendOnce(
     accept: `${mediaType}, application/json, */*`,
     ...(body && { 'content-type': mediaType }),
   };
-  let signal: AbortSignal | undefined;
+  let timeout: AbortSignal | undefined;
   const send = async (): Promise<IncomingMessage> => {
-    signal = AbortSignal.timeout(timeoutSeconds * 1_000);
+    timeout = AbortSignal.timeout(timeoutSeconds * 1_000);
+    const signal = closed === undefined ? timeout : AbortSignal.any([timeout, closed]);
     const url = new URL(profile.url);
     const { protocol, pathname } = url;
     const isSecure = protocol === 'https:';
@@ -92,7 +96,7 @@ async function sendOnce(
     const text = status < 400 ? received : maskCredentials(received, listSecrets(profile, login));
     return { status, text, json: tryParseJson(text) };
   } catch (error) {
-    const reason = signal?.aborted
+    const reason = timeout?.aborted
       ? `No response in ${timeoutSeconds} seconds.`
       : explainNetworkError(error as NodeJS.ErrnoException, provenProfiles.has(profile));
     const message = `Cannot reach the schema registry ${profile.url}. ${reason}`;

@@ -75,6 +75,15 @@ describe('RegistryClient', () => {
     await assert.rejects(new RegistryClient({ url: client.url }).subjects(), /requires https/);
   });
 
+  it('cancels a request without a response when it is closed', async () => {
+    const client = await createClient({});
+    const received = once(server.removeAllListeners('request'), 'request');
+    const pending = client.subjects();
+    await received;
+    client.close();
+    await assert.rejects(pending, ({ message }: Error) => !message.includes('No response'));
+  });
+
   it('encodes a subject as one path segment after the base path', async () => {
     const url = await serve({
       'GET /sr/subjects/a%2Fb.proto/versions': [1],
