@@ -37,7 +37,7 @@ export async function planPublishing(target: PublishTopic, choices: PublishChoic
   const { mapsSchemaIds } = choices;
   if (mapsSchemaIds && registry === undefined)
     throw new OptionError('map-schema-ids', 'A schema registry is required.', { option: 'schema-registry' });
-  const sendSettings = createSendSettings(service, choices, onWarning);
+  const sendSettings = createSendSettings(service, choices, onWarning, target.evidence);
   const defaults = new TopicEncoders({ ...target, evidence: sendSettings.evidence }, choices['no-schema-id']);
   const chooseEncoder = async (side: RecordSide): Promise<readonly [RecordSide, PayloadEncoder][]> => {
     const encoder = (await loadSelectedEncoder(choices, side, target)) ?? (await defaults.choose(side));

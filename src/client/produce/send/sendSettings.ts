@@ -21,8 +21,8 @@ export interface SendSettings
 }
 
 /** Returns the settings of the editor and the dashboard. */
-export function followTopic(service: ClusterService): SendSettings {
-  return createSendSettings(service, { compression: 'auto' }, () => {});
+export function followTopic(service: ClusterService, evidence?: TopicEvidence): SendSettings {
+  return createSendSettings(service, { compression: 'auto' }, () => {}, evidence);
 }
 
 /**
@@ -33,8 +33,8 @@ export function createSendSettings(
   service: ClusterService,
   { partitioner = 'auto', compression }: SendChoices,
   onWarning: (text: string, remedies: readonly Remedy[]) => void,
+  evidence = new TopicEvidence(service),
 ): SendSettings {
-  const evidence = new TopicEvidence(service);
   const choose = async (topic: string, partitionCount: number): Promise<KeyRouting> => {
     if (partitioner !== 'auto') return { partitioner };
     const detected = await detectPartitioner(service, topic, partitionCount, evidence);

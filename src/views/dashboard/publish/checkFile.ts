@@ -8,6 +8,7 @@ import { type MessageSource, PublishPipeline } from '../../../client/produce/pub
 import { followTopic } from '../../../client/produce/send/sendSettings.ts';
 import type { PublishWarning } from '../../../client/produce/stages/publishStage.ts';
 import type { TopicLimits } from '../../../client/produce/stages/topicLimits.ts';
+import type { TopicEvidence } from '../../../client/produce/topicEvidence.ts';
 import type { RegistryService } from '../../../client/schemas/registryService.ts';
 import type { FileOptions } from './fileOptions.ts';
 import type { PublishHistory } from './publishHistory.ts';
@@ -18,6 +19,8 @@ export interface FileTarget extends PublishScope {
   readonly registry: RegistryService | undefined;
   readonly topic: string;
   readonly publishHistory: PublishHistory;
+  /** Shares one read of the topic between the schemas, the warnings and the partitioner. */
+  readonly evidence?: TopicEvidence;
 }
 
 export interface FileSettings {
@@ -85,7 +88,7 @@ export function checkFile(target: FileTarget, input: FileInput): Promise<FileSum
     const pipeline = new PublishPipeline({
       ...toPipelineOptions(target, input),
       isDryRun: true,
-      produceOptions: { ...followTopic(target.service), signal },
+      produceOptions: { ...followTopic(target.service, target.evidence), signal },
       onWarning: (warning) => summary.warnings.push(warning),
     });
     let reportedMs = 0;

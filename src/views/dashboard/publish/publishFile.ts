@@ -11,6 +11,7 @@ import { MessageFile } from '../../../client/produce/input/messageFile.ts';
 import type { LineMessage } from '../../../client/produce/input/messageReader.ts';
 import { createRowTypeFinder } from '../../../client/produce/input/rowTypes.ts';
 import { fetchTopicLimits } from '../../../client/produce/stages/topicLimits.ts';
+import { TopicEvidence } from '../../../client/produce/topicEvidence.ts';
 import type { InputFormat } from '../../../formats/messages/input/inputFormat.ts';
 import { LineError } from '../../../formats/messages/lineError.ts';
 import type { MessageFixer } from '../../../services/run/fixMessages.ts';
@@ -52,11 +53,12 @@ export async function publishFile(target: FileDialogTarget): Promise<void> {
 
 /** @param last an earlier confirmation for this file and topic, which replaces the preview on its cluster */
 export async function publishOpenedFile(
-  target: FileDialogTarget,
+  dialogTarget: FileDialogTarget,
   file: OpenedFile,
   last?: FileApproval,
 ): Promise<void> {
-  const { service, topic } = target;
+  const { service, topic } = dialogTarget;
+  const target = { ...dialogTarget, evidence: new TopicEvidence(service) };
   const approval = last?.clusterId === service.profile.id ? last : undefined;
   const encoders = approval?.isUnencoded ? noEncoders : await loadFileEncoders(target);
   const limits = await fetchTopicLimits(service, topic);

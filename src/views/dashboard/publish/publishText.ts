@@ -14,6 +14,7 @@ import {
   TextEncodingError,
 } from '../../../client/produce/input/inputEncoding.ts';
 import { fetchTopicLimits } from '../../../client/produce/stages/topicLimits.ts';
+import { TopicEvidence } from '../../../client/produce/topicEvidence.ts';
 import { asBuffer } from '../../../formats/messages/bytes.ts';
 import { LineError } from '../../../formats/messages/lineError.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';
@@ -117,11 +118,12 @@ function toOpenedFile({ name, texts }: TextSource): OpenedFile {
 
 /** @throws {LineError} before any message is sent */
 async function publishValues(
-  target: FileDialogTarget,
+  dialogTarget: FileDialogTarget,
   { name, last, saveChoices }: TextSource,
   { kind, values }: Exclude<TextLayout, { kind: 'messages' }>,
 ): Promise<void> {
-  const { host, service, topic } = target;
+  const { host, service, topic } = dialogTarget;
+  const target = { ...dialogTarget, evidence: new TopicEvidence(service) };
   const field = (await readTopicShape(target, target, topic))?.keyField?.path;
   const topicKey = field === undefined ? undefined : { field };
   const title = host.l10n.t('Publish to {0} on {1}', topic, getClusterName(service.profile));

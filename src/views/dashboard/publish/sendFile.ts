@@ -27,7 +27,7 @@ export async function sendFile(target: FileTarget, input: FileInput, messageCoun
     new PublishPipeline({
       ...toPipelineOptions(target, input),
       produceOptions: {
-        ...followTopic(target.service),
+        ...followTopic(target.service, target.evidence),
         signal,
         onRetry: (error) => recorder.addRetry(error),
       },

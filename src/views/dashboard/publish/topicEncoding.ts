@@ -13,10 +13,10 @@ import { createEncoderContext } from './publishScope.ts';
 export const noEncoders: PayloadEncoders = new Map();
 
 export async function loadFileEncoders(target: FileTarget): Promise<PayloadEncoders> {
-  const { host, service, topic, registry } = target;
+  const { host, service, topic, registry, evidence } = target;
   const context = await createEncoderContext(target, registry);
   const onWarning = (text: string): void => void host.notify('warning', text);
-  return (await planPublishing({ ...context, service, topic, onWarning }, {})).encoders;
+  return (await planPublishing({ ...context, service, topic, evidence, onWarning }, {})).encoders;
 }
 
 export function createStatedLoader(

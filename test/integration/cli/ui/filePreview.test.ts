@@ -90,6 +90,31 @@ describe('the file preview', () => {
     );
   });
 
+  it('reads the topic once for the schemas, the warnings and the partitioner', async () => {
+    const { client, profile } = await fixture.startEddy();
+    await client.createTopic({ name: 'seats', partitions: 2, replicationFactor: 1 });
+    await client.produce([{ topic: 'seats', key: Buffer.from('12A'), value: Buffer.from('taken') }]);
+    const { cluster, project } = await fixture.open(profile);
+    const { service } = await eventually('the connection', async () => cluster.access.current);
+    let readCount = 0;
+    service.listOwnRanges = async () => [];
+    service.read = (options, handlers) => {
+      if (options.ranges.some(({ topic }) => topic === 'seats')) readCount++;
+      return client.read(options, handlers);
+    };
+    const host = new ScriptedHost('Publish');
+    const text = Buffer.from('key,value\n12B,taken\n');
+    const file = { name: 'seats.csv', path: undefined, sizeBytes: text.length };
+    host.openFile = async () => ({ ...file, read: () => Readable.from([text]) });
+    await createActions({ host, cluster, project, show: () => {} }).publishFile('seats');
+    const offsets = await client.offsets(['seats']);
+    assert.equal(
+      offsets.reduce((sum, { high }) => sum + high, 0),
+      2,
+    );
+    assert.equal(readCount, 1);
+  });
+
   it('names the format, and offers new timestamps for an old export', async () => {
     const {
       sent,
