@@ -65,7 +65,8 @@ export async function rejectUtf16(input: InputBytes): Promise<void> {
   const start = await input.peek(maxExaminedBytes);
   const countSpaces = (text: string): number => text.match(/[ \r\n]/g)?.length ?? 0;
   for (const encoding of ['utf16le', 'utf16be']) {
-    const text = createDecoder(encoding).write(start);
+    // The colours of a log start with ESC.
+    const text = createDecoder(encoding).write(start).replaceAll('\x1b', '');
     if (/[^\P{Cc}\s]|\uFFFD/u.test(text) || text.replace(/\P{ASCII}/gu, '').length < 2) continue;
     // A zero byte in other data can also be next to a space or a line ending, but not next to most of them.
     if (countSpaces(text) > countSpaces(start.toString('latin1')) / 2)

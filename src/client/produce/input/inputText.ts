@@ -65,7 +65,7 @@ export class InputText {
     for await (const block of this.readBytes()) {
       const invalid = findInvalidLine(block, allowsZero);
       const valid = block.subarray(0, invalid?.start);
-      yield hasLoneCr(valid) ? Buffer.from(convertLoneCr(valid.toString())) : valid;
+      yield convertLoneCrBytes(valid);
       if (invalid !== undefined) throw TextEncodingError.at(this.line, invalid.bytes, this.encoding);
     }
   }
@@ -127,6 +127,11 @@ function* decodePieces(blocks: Iterable<Buffer>): Generator<string> {
     }
   }
   yield convertLoneCr(text);
+}
+
+/** Retains all other bytes, also if they are not UTF-8. */
+export function convertLoneCrBytes(block: Buffer): Buffer {
+  return hasLoneCr(block) ? Buffer.from(convertLoneCr(block.toString('latin1')), 'latin1') : block;
 }
 
 function hasLoneCr(block: Buffer): boolean {

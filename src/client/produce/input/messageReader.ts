@@ -35,7 +35,7 @@ import { ExportedSchemas, type SchemaTarget } from '../encoding/exportedSchemas.
 import { OverridingEncoder } from '../encoding/overridingEncoder.ts';
 import { encodeMessage, encodeValue, type PayloadEncoders } from '../encoding/payloadEncoders.ts';
 import { chooseLayout, type LayoutOptions } from './chooseLayout.ts';
-import { InputText } from './inputText.ts';
+import { convertLoneCrBytes, InputText } from './inputText.ts';
 import { InputWarner } from './inputWarner.ts';
 import { linesRemedy } from './isOneValue.ts';
 import { LineCursor } from './lineBlocks.ts';
@@ -149,8 +149,8 @@ class MessageReader {
       const isRaw = layout === 'kcat' || (layout === 'text' && !input.encoding?.startsWith('utf16'));
       for await (const block of isRaw ? input.readBytes() : input.readUtf8({ allowsZero })) {
         if (layout === 'json') yield this.#readMessageLines(block);
-        else
-          yield isToolFormat(layout) ? this.#readToolLines(block, layout) : this.#readValues(block, layout);
+        else if (isToolFormat(layout)) yield this.#readToolLines(convertLoneCrBytes(block), layout);
+        else yield this.#readValues(block, layout);
       }
     } finally {
       await input.close();

@@ -97,6 +97,22 @@ describe('a message file in a legacy encoding', () => {
     }
   });
 
+  it('ends a line of a kcat export at a single CR, and retains its other bytes', async () => {
+    const place = { topic: 'a', partition: 0, offset: 0, tstype: 'create', ts: 1, broker: 1, key: null };
+    const text = ['caf\xe9', 'tea'].map((payload) => `${JSON.stringify({ ...place, payload })}\r`).join('');
+    const { messages, error } = await readInput(Buffer.from(text, 'latin1'), { fileName: 'a.json' });
+    assert.equal(error, '');
+    assert.deepEqual(
+      messages.map(({ value }) => Buffer.from(value ?? []).toString('latin1')),
+      ['caf\xe9', 'tea'],
+    );
+  });
+
+  it('rejects a log with colours in UTF-16 without a byte order mark', async () => {
+    const log = Buffer.from('\x1b[32mINFO\x1b[0m ready\n', 'utf16le');
+    assert.match((await read([log], { fileName: 'a.log' })).error, /^1 This line has zero bytes/);
+  });
+
   it('does not take a log or binary data with a few zero bytes for UTF-16', async () => {
     const log = await read([Buffer.from('got id=12\0\nsent it to \0 the shop\n')], { fileName: 'a.log' });
     assert.deepEqual(log.values, ['got id=12\0', 'sent it to \0 the shop']);
