@@ -147,7 +147,7 @@ export function createInput(plan: InputPlan): Input {
   return { fileName, bytes, options: isStated ? [...options, '--encoding', encoding] : options };
 }
 
-function toMessage(row: Row, layout: LayoutName = 'messages'): InputMessage {
+function toMessage(row: Row, layout = 'messages'): InputMessage {
   if (layout === 'tombstones') return { key: toKey(row), value: null };
   if (layout === 'lines') return { key: toKey(row), value: `sold ${row.name}` };
   if (layout === 'messages') return { key: toKey(row), value: toJson(row), headers: { source: 'shop' } };
