@@ -15,13 +15,17 @@ import { shareGroupHeartbeatApi } from '../../formats/protocol/messages/shareGro
 import { streamsGroupHeartbeatApi } from '../../formats/protocol/messages/streamsGroupHeartbeat.ts';
 import type { MemberIdentity, PartitionResults } from '../adminService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
+import { isInBackground } from '../connection/inBackground.ts';
 import { toPartitionResults } from '../connection/leaders.ts';
 import { groupByTopic } from '../connection/metadata.ts';
 import { brokerError, KafkaError, type Operation, toKafkaError } from '../errors.ts';
 import type { PartitionOffset } from '../model.ts';
 import { Coordinator, coordinatorErrors } from './coordinator.ts';
 
-const retryLimits = { maxAttempts: 8, delayMs: 300 };
+/** About 20 s. A new Kafka needs several seconds to start the coordinators of its offsets topic. */
+const retryLimits = { maxAttempts: 70, delayMs: 300 };
+/** The limit for a poll, and for a coordinator that is unavailable. */
+const maxFailures = 8;
 const heartbeatApis = {
   consumer: consumerGroupHeartbeatApi,
   share: shareGroupHeartbeatApi,
@@ -140,10 +144,13 @@ export async function withCoordinator<Result>(
 ): Promise<Result> {
   const coordinator = new Coordinator(pool, groupId, operation);
   let mayHaveSucceeded = false;
+  let failureCount = 0;
   const isRetriable = (error: unknown): boolean => {
     const { name } = toKafkaError(error);
     mayHaveSucceeded ||= name === 'NETWORK';
-    return coordinatorErrors.has(name) || name === 'NETWORK';
+    const isStarting = name === 'NOT_COORDINATOR' || name === 'COORDINATOR_LOAD_IN_PROGRESS';
+    if (!isStarting || isInBackground()) failureCount++;
+    return (coordinatorErrors.has(name) || name === 'NETWORK') && failureCount < maxFailures;
   };
   return await retry(() => send(coordinator, mayHaveSucceeded), {
     ...retryLimits,

@@ -8,6 +8,7 @@ import { mock } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { BrokerConnection } from '../../../src/client/connection/brokerConnection.ts';
+import { inBackground } from '../../../src/client/connection/inBackground.ts';
 import { GroupReader } from '../../../src/client/consume/groupReader.ts';
 import { toKafkaError } from '../../../src/client/errors.ts';
 import { encodeAssignment } from '../../../src/client/groups/consumerProtocol.ts';
@@ -286,6 +287,25 @@ describe('ClusterClient failure handling', () => {
       }),
     );
     assert.deepEqual([(await client.describeGroup('g')).state, lookups], ['Dead', 2]);
+  });
+
+  it("waits longer for a starting coordinator in a user's request than in a poll", async function () {
+    this.timeout(30_000);
+    let fetches = 0;
+    await connect(
+      handleApi(findCoordinatorApi, 2, coordinator),
+      handleApi(listGroupsApi, 5, () => ({ errorCode: 0, groups: [] })),
+      handleApi(describeGroupsApi, 5, () => ({ groups: [] })),
+      handleApi(offsetFetchApi, 9, () => {
+        const errorCode = ++fetches <= 16 ? errorCodes.NOT_COORDINATOR : 0;
+        return { groups: [{ groupId: 'g', topics: [], errorCode }] };
+      }),
+    );
+    await assert.rejects(
+      inBackground(() => client.describeGroup('g')),
+      { name: 'NOT_COORDINATOR' },
+    );
+    assert.equal((await client.describeGroup('g')).state, 'Dead');
   });
 
   it('does not describe a group again if the connection to its coordinator fails', async () => {
