@@ -43,9 +43,20 @@ export function decodeText(bytes: Uint8Array, fallback: TextEncoding = 'utf8'): 
   const encoding = marked ?? (isFallback ? fallback : 'utf8');
   let text: string;
   if (encoding !== 'utf8') text = createDecoder(encoding).write(buffer);
-  else if (isFallback) text = buffer.toString('latin1', marked ? 3 : 0).replace(/[\x80-\xff]/g, '\uFFFD');
+  else if (isFallback) text = retainAscii(buffer.toString('latin1', marked ? 3 : 0));
   else text = buffer.toString('utf8', marked ? 3 : 0);
   return { text: convertLoneCr(text), encoding, isFallback };
+}
+
+/**
+ * In Shift JIS, GBK and Big5, the second byte of a character can be a backslash or a backtick, which would
+ * move the end of a string literal. It is replaced too, if all other bytes above ASCII also form pairs.
+ */
+function retainAscii(latin1: string): string {
+  const paired = latin1.replace(/[\x81-\xfe]([@-\xfe])/g, (_, second: string) =>
+    /[\\`\x80-\xfe]/.test(second) ? '\uFFFD\uFFFD' : `\uFFFD${second}`,
+  );
+  return /[\x80-\xff]/.test(paired) ? latin1.replace(/[\x80-\xff]/g, '\uFFFD') : paired;
 }
 
 /** UTF-16 without a byte order mark has zero bytes too. The scan and a rename must still find its names. */

@@ -61,6 +61,16 @@ describe('decodeText', () => {
     });
   });
 
+  it('does not take the second byte of a character for an escape, or the reverse', () => {
+    for (const [encoding, text, expected] of [
+      ['shiftjis', '"機能", "チ"', '"?@??", "??"'],
+      ['big5', '"成功"', '"????"'],
+      ['cp949', '"\\"주문\\""', '"\\"????\\""'],
+      ['latin1', '"à \\"café\\""', '"? \\"caf?\\""'],
+    ] as const)
+      assert.equal(decodeText(iconv.encode(text, encoding))?.text.replaceAll('\uFFFD', '?'), expected);
+  });
+
   it('retains only the ASCII text of an unknown encoding, with one character per byte', () => {
     const encoded = iconv.encode('치킨 샾=orders', 'cp949');
     const text = `${'\uFFFD'.repeat(4)} \uFFFD\uFFFD=orders`;
