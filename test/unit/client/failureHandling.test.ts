@@ -289,8 +289,7 @@ describe('ClusterClient failure handling', () => {
     assert.deepEqual([(await client.describeGroup('g')).state, lookups], ['Dead', 2]);
   });
 
-  it("waits longer for a starting coordinator in a user's request than in a poll", async function () {
-    this.timeout(30_000);
+  it("waits longer for a starting coordinator in a user's request than in a poll", async () => {
     let fetches = 0;
     await connect(
       handleApi(findCoordinatorApi, 2, coordinator),
