@@ -1,5 +1,6 @@
 /** The result of executing a plan, and its text for the user. */
 
+import { addTo } from '../base/collections/multimap.ts';
 import type { TopicPartition } from '../base/kafka/topicPartition.ts';
 import { englishLocalizer, type LocalizableText, type Localizer } from '../base/localizer.ts';
 import { formatLimitedList } from '../base/text/formatLimitedList.ts';
@@ -78,9 +79,7 @@ export function describeActionResult(
   for (const { name, error } of result.failures) {
     const message = error instanceof LeaderlessError ? error.text(l10n) : error.message;
     const reason = appendErrorName(message, error.name);
-    const names = namesByReason.get(reason) ?? [];
-    names.push(name);
-    namesByReason.set(reason, names);
+    addTo(namesByReason, reason, name);
   }
   const sentences = [...namesByReason].map(([reason, names]) =>
     l10n.t('Not completed for {0}: {1}', formatNameList(names, l10n), reason),

@@ -5,7 +5,7 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { addTo } from '../../src/base/collections/multimap.ts';
+import { groupBy } from '../../src/base/collections/multimap.ts';
 import type {
   GroupTopicSnapshot,
   LagFields,
@@ -72,8 +72,7 @@ function renderUnsubscribedTopics({ group, numbers }: PartitionTableInput): read
 function renderTopics(input: PartitionTableInput): TemplateResult {
   const { snapshot } = input.group;
   const rows = placeTopics(snapshot);
-  const partitions = new Map<string, PartitionRow[]>();
-  for (const row of snapshot.partitions) addTo(partitions, row.topic, row);
+  const partitions = groupBy(snapshot.partitions, (row) => row.topic);
   const expanded = listExpandedTopics(partitions);
   queueMicrotask(measureRoom);
   return html`${rows.slice(0, maxRows).map((row) => renderTopic(row, partitions.get(row.topic) ?? [], expanded, input))}

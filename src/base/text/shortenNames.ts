@@ -1,5 +1,5 @@
 /** Shortens the names of one list, and keeps the words in which they differ. Pure. */
-import { addTo } from '../collections/multimap.ts';
+import { groupBy } from '../collections/multimap.ts';
 
 /** A word includes the separators that follow it. */
 const wordBoundary = /(?<=[._\-/ ])(?![._\-/ ])|(?<=[a-z])(?=[A-Z])/;
@@ -23,8 +23,7 @@ export function shortenNames(names: Iterable<string>, maxLength: number): Readon
   const splitNames = splitAll(names);
   for (;;) {
     const labels = new Map(splitNames.map((split) => [split.name, omitWords(split, maxLength)]));
-    const byLabel = new Map<string | undefined, SplitName[]>();
-    for (const split of splitNames) addTo(byLabel, labels.get(split.name), split);
+    const byLabel = groupBy(splitNames, (split) => labels.get(split.name));
     if (byLabel.size === labels.size) return labels;
     for (const alike of byLabel.values()) if (alike.length > 1) keepDifference(alike);
   }

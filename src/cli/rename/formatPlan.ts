@@ -1,6 +1,6 @@
 /** The output of `eddy rename`. It never contains text of an ignored file. */
 
-import { addTo } from '../../base/collections/multimap.ts';
+import { addTo, groupBy } from '../../base/collections/multimap.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import {
   describeEditGroup,
@@ -14,7 +14,6 @@ import {
   type RenameEdit,
   type RenamePlan,
   type Renames,
-  type RenameText,
   type RenameWarning,
   type TextReplacement,
 } from '../../services/rename/renamePlan.ts';
@@ -31,8 +30,7 @@ export function formatRenames({ renames }: RenamePlan): readonly string[] {
 
 /** Returns a unified diff without context lines. An edit in an ignored file is never certain. */
 export function formatDiff({ certain }: RenamePlan): readonly string[] {
-  const editsByFile = new Map<RenameText, RenameEdit[]>();
-  for (const edit of certain) addTo(editsByFile, edit.file, edit);
+  const editsByFile = groupBy(certain, (edit) => edit.file);
   return [...editsByFile].flatMap(([{ path, text }, edits]) => [
     `--- a/${path}`,
     `+++ b/${path}`,

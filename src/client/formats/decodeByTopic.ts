@@ -1,5 +1,5 @@
 /** Decodes a batch that has the records of several topics. */
-import { addTo } from '../../base/collections/multimap.ts';
+import { groupBy } from '../../base/collections/multimap.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 
 type Records = readonly StoredRecord[];
@@ -12,8 +12,7 @@ export async function decodeByTopic(
   records: Records,
   decode: (topic: string, topicRecords: Records) => Promise<Records> | undefined,
 ): Promise<Records> {
-  const byTopic = new Map<string, StoredRecord[]>();
-  for (const record of records) addTo(byTopic, record.topic, record);
+  const byTopic = groupBy(records, (record) => record.topic);
   const decoded = new Map<string, Iterator<StoredRecord, undefined> | undefined>();
   for (const [topic, topicRecords] of byTopic)
     decoded.set(topic, (await decode(topic, topicRecords))?.values());

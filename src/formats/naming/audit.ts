@@ -2,6 +2,7 @@
  * Audits all topic names of a cluster. Each name is checked against the naming rules and compared with the
  * other names. The audit runs in small steps, so the caller can stay responsive even with ten thousand names.
  */
+import { addTo } from '../../base/collections/multimap.ts';
 import type { NameVerdict } from './check.ts';
 import { type LintConfig, type NameEvaluation, NameLinter } from './nameLinter.ts';
 import type { NamingPolicy } from './policy.ts';
@@ -93,9 +94,7 @@ function groupNames(
   const groups = new Map<string, string[]>();
   for (const name of names) {
     const key = toKey(name);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [name]);
-    else group.push(name);
+    addTo(groups, key, name);
   }
   return [...groups.values()].filter(({ length }) => length > 1);
 }

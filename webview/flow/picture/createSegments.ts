@@ -1,4 +1,5 @@
 /** Splits the edges into one segment for each gap between columns, and computes their vertical positions. */
+import { addTo } from '../../../src/base/collections/multimap.ts';
 import type { ArrangedEdge } from './arrangeColumns.ts';
 import { labelSize } from './flowLayout.ts';
 
@@ -100,10 +101,6 @@ export function getClearance({ hasLabel }: Segment): number {
 
 export function groupBy<Item>(items: readonly Item[], getKey: (item: Item) => unknown): Item[][] {
   const groups = new Map<unknown, Item[]>();
-  for (const item of items) {
-    const group = groups.get(getKey(item)) ?? [];
-    group.push(item);
-    groups.set(getKey(item), group);
-  }
+  for (const item of items) addTo(groups, getKey(item), item);
   return [...groups.values()];
 }

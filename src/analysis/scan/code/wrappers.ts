@@ -3,7 +3,7 @@
  * wrappers that a file declares, and the file's calls to wrappers in other files. See `WrapperSink`.
  */
 
-import { addTo } from '../../../base/collections/multimap.ts';
+import { groupBy } from '../../../base/collections/multimap.ts';
 import { selfReference, stringLikeType } from './callPatterns.ts';
 import { type Call, type Expression, type Instance, type ParameterValue, simpleName } from './program.ts';
 import { resolveClasses } from './projectClasses.ts';
@@ -64,8 +64,7 @@ export function findWrapperSites(
   wrappers: readonly WrapperSink[],
   matchedByRules: ReadonlySet<number | undefined>,
 ): readonly TopicSite[] {
-  const byName = new Map<string, WrapperSink[]>();
-  for (const wrapper of wrappers) addTo(byName, wrapper.name, wrapper);
+  const byName = groupBy(wrappers, (wrapper) => wrapper.name);
   return file.program.calls.flatMap((call) =>
     (byName.get(simpleName(call.callee) ?? '') ?? []).flatMap((wrapper): readonly TopicSite[] => {
       const argument = findArgument(wrapper.parameter, call.arguments);

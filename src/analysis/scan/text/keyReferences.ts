@@ -1,4 +1,5 @@
 /** Resolves placeholders that refer to another key of the same file: `destination: ${app.orders}`. */
+import { addTo } from '../../../base/collections/multimap.ts';
 import { parsePlaceholder } from '../../../base/settings/parsePlaceholder.ts';
 import type { NameOccurrence, TopicRole } from '../recogniserResult.ts';
 import type { ConfigSetting, ConfigText } from './configTree.ts';
@@ -32,11 +33,7 @@ export class KeyReferences {
   #getValues(key: string): readonly ConfigText[] {
     if (this.#byKey === undefined) {
       this.#byKey = new Map();
-      for (const { path, text } of this.#settings) {
-        const texts = this.#byKey.get(path.join('.'));
-        if (texts === undefined) this.#byKey.set(path.join('.'), [text]);
-        else texts.push(text);
-      }
+      for (const { path, text } of this.#settings) addTo(this.#byKey, path.join('.'), text);
     }
     return this.#byKey.get(key) ?? [];
   }

@@ -4,6 +4,7 @@
  * mistaken for a whole name.
  */
 
+import { addTo } from '../../../base/collections/multimap.ts';
 import {
   type Argument,
   type Call,
@@ -89,9 +90,7 @@ class TokenReader {
   }
 
   #declare({ text: name, start, block }: Token, properties: Pick<Declaration, 'value' | 'type'>): void {
-    const existing = this.declarations.get(name) ?? [];
-    existing.push({ name, from: start, to: block.end, ...properties });
-    this.declarations.set(name, existing);
+    addTo(this.declarations, name, { name, from: start, to: block.end, ...properties });
   }
 
   /** Reads a chain of members and calls: `producer.send("orders").get()`. */

@@ -2,6 +2,7 @@
  * Stores the offsets of open transactions. They become committed offsets only if their transaction commits.
  * As in Kafka, the later record of the log wins, whenever the marker arrives. Compaction keeps the same one.
  */
+import { addTo } from '../../../base/collections/multimap.ts';
 import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import type { CommittedOffset } from './offsetStore.ts';
 
@@ -22,9 +23,7 @@ export class TransactionalOffsets {
   readonly #byGroup = new Map<string, PendingOffset[]>();
 
   add(producerId: number, { groupId, topic, partition, offset }: TransactionalOffset): void {
-    const offsets = this.#byGroup.get(groupId) ?? [];
-    offsets.push({ producerId, groupId, topic, partition, offset, isSuperseded: false });
-    this.#byGroup.set(groupId, offsets);
+    addTo(this.#byGroup, groupId, { producerId, groupId, topic, partition, offset, isSuperseded: false });
   }
 
   /** Registers a record outside a transaction. A tombstone also ends the instability of the offset. */

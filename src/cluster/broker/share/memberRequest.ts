@@ -1,4 +1,5 @@
 /** Code shared by ShareFetch and ShareAcknowledge: member validation and leader hints. */
+import { addTo } from '../../../base/collections/multimap.ts';
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import type { Broker } from '../broker.ts';
 import { ApiError } from '../controller/apiError.ts';
@@ -64,10 +65,6 @@ export function groupByTopicId<Partition extends SessionPartition, Result>(
   toResult: (partition: Partition) => Result,
 ): readonly { readonly topicId: string; readonly partitions: readonly Result[] }[] {
   const topics = new Map<string, Result[]>();
-  for (const partition of partitions) {
-    const results = topics.get(partition.topicId) ?? [];
-    topics.set(partition.topicId, results);
-    results.push(toResult(partition));
-  }
+  for (const partition of partitions) addTo(topics, partition.topicId, toResult(partition));
   return Array.from(topics, ([topicId, results]) => ({ topicId, partitions: results }));
 }

@@ -3,6 +3,7 @@
  * order of the records of each key, so partitions can be read in any order.
  */
 import { BoundedMap } from '../../../base/collections/boundedMap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import {
   type ConnectRecord,
   parseStatusKey,
@@ -98,9 +99,7 @@ export class ConnectStore {
     const byConnector = new Map<string, [Entry, ...Entry[]]>();
     for (const entry of [...this.#statuses.values(), ...this.#activeTopics.values()]) {
       const id = `${entry.key.connector} ${entry.statusTopic}`;
-      const entries = byConnector.get(id);
-      if (entries === undefined) byConnector.set(id, [entry]);
-      else entries.push(entry);
+      addTo(byConnector, id, entry);
     }
     return [...byConnector]
       .sort(([a], [b]) => (a < b ? -1 : 1))

@@ -1,5 +1,6 @@
 /** Reports an application that creates a new producer for each message. */
 import { BoundedMap } from '../../../base/collections/boundedMap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import { getClientLibrary } from '../clientFamily.ts';
 import type { ClusterState } from '../clusterState.ts';
@@ -53,9 +54,7 @@ class ProducerChurnCheck implements Check<Evidence> {
       if (now - at >= windowMs) continue;
       // Java numbers its client IDs, and some applications append a UUID.
       const key = `${topic} ${client.clientId.replace(/[\da-f]{8}-[\da-f-]{27}|\d+/g, '#')}`;
-      const producers = applications.get(key) ?? [];
-      producers.push(producer);
-      applications.set(key, producers);
+      addTo(applications, key, producer);
     }
     return [...applications].flatMap(([key, producers]) => this.#check(key, producers, now) ?? []);
   }

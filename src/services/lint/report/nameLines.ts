@@ -1,4 +1,5 @@
 /** Lays out a topic name for a terminal: one `old → new` line, with the problems and locations below it. */
+import { groupBy } from '../../../base/collections/multimap.ts';
 import { displayWidth, escapeUnprintable } from '../../../base/text/textWidth.ts';
 import type { CheckedName } from './lintReport.ts';
 
@@ -41,23 +42,14 @@ function formatHeading({ name, suggestion }: ListedName, { paint, style }: Termi
 
 /** Returns one line per file. If the name was found through a reference in another file, that follows. */
 function formatLocations(occurrences: readonly CheckedName[], layout: TerminalLayout): readonly string[] {
-  const lines = groupBy(occurrences.slice(0, maxOccurrences), ({ file }) => file).flatMap((group) => {
+  const byFile = groupBy(occurrences.slice(0, maxOccurrences), ({ file }) => file);
+  const lines = [...byFile.values()].flatMap((group) => {
     const location = `${escapeUnprintable(group[0]?.file ?? '')}:${group.map(formatPosition).join(', ')}`;
     const references = group.flatMap((occurrence) => formatReference(occurrence, layout));
     return wrapParts([location, ...references.slice(0, 1)], '  ', layout.columns);
   });
   if (occurrences.length > maxOccurrences) lines.push(`  and ${occurrences.length - maxOccurrences} more`);
   return lines;
-}
-
-function groupBy<Item>(items: readonly Item[], getKey: (item: Item) => string): readonly (readonly Item[])[] {
-  const groups = new Map<string, Item[]>();
-  for (const item of items) {
-    const group = groups.get(getKey(item));
-    if (group === undefined) groups.set(getKey(item), [item]);
-    else group.push(item);
-  }
-  return [...groups.values()];
 }
 
 function formatPosition({ location }: CheckedName): string {

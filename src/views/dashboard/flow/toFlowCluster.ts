@@ -1,6 +1,6 @@
 /** Converts the polled state of a cluster into the input of the flow graph. */
 
-import { addTo } from '../../../base/collections/multimap.ts';
+import { groupBy } from '../../../base/collections/multimap.ts';
 import { assessLists, isDeniedGroup } from '../../../client/assessLists.ts';
 import { findOutage } from '../../../client/findOutage.ts';
 import type { MemberProcess } from '../../../cluster/diagnosis/connections/clientProcess.ts';
@@ -57,8 +57,7 @@ export function toFlowCluster(
       rate: publishers && roundRate(rates.get(name) ?? 0),
     };
   });
-  const processes = new Map<string, MemberProcess[]>();
-  for (const member of members) addTo(processes, member.groupId, member);
+  const processes = groupBy(members, (member) => member.groupId);
   return {
     topics,
     isDenied: (name) => !counts.has(name) && deniedTopics.has(name),

@@ -4,6 +4,7 @@
  */
 
 import { randomUUID } from 'node:crypto';
+import { addTo } from '../../../base/collections/multimap.ts';
 import type { Completeness } from '../../../base/kafka/completeness.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import { getClusterName } from '../../../client/clusterName.ts';
@@ -158,9 +159,7 @@ function groupByOriginalTopic(
   for (const record of records) {
     const topic = findTarget(record)?.topic ?? fallbackTopic;
     if (topic === null) continue;
-    const route = routes.get(topic) ?? [];
-    route.push(record);
-    routes.set(topic, route);
+    addTo(routes, topic, record);
   }
   return [...routes].map(([topic, topicRecords]) => ({ topic, records: topicRecords }));
 }

@@ -1,7 +1,7 @@
 /** Stores which dead letters were sent back, so that a reload or another tab does not deliver them again. */
 
 import * as z from 'zod/mini';
-import { addTo } from '../../../base/collections/multimap.ts';
+import { groupBy } from '../../../base/collections/multimap.ts';
 import type { UntypedStorage } from '../../../base/storedData/stateStorage.ts';
 import type { ClusterInfo } from '../../../client/model.ts';
 import { findSpan, mergeSpans, replaceSpan } from '../../../cluster/diagnosis/history/spans.ts';
@@ -42,8 +42,7 @@ export class SentMarks {
   add(cluster: ClusterInfo, records: readonly MarkedRecord[]): void {
     const marks = structuredClone(this.#read());
     const toKey = createKeyFunction(cluster);
-    const byPartition = new Map<string, MarkedRecord[]>();
-    for (const record of records) addTo(byPartition, toKey(record), record);
+    const byPartition = groupBy(records, toKey);
     for (const [key, sent] of byPartition) {
       const spans = marks.get(key) ?? [];
       const maxTimestamp = sent.reduce((max, { timestamp }) => Math.max(max, timestamp), 0);

@@ -1,5 +1,5 @@
 /** Replaces the suggested IDs of a draft, and retains the user's input. The webview uses it too. */
-import { addTo } from '../../../base/collections/multimap.ts';
+import { groupBy } from '../../../base/collections/multimap.ts';
 import { isSameId, listPlaces, type PlaceChange, writePlaces } from '../../../formats/messages/ids/places.ts';
 import type { Draft, PlacedId } from './publishRequests.ts';
 
@@ -29,8 +29,7 @@ export function listUneditedIds(draft: Draft): readonly PlacedId[] {
 
 /** Returns the places of each ID. */
 export function groupIds(ids: readonly PlacedId[]): readonly (readonly PlacedId[])[] {
-  const groups = new Map<number, PlacedId[]>();
-  for (const placed of ids) addTo(groups, placed.group, placed);
+  const groups = groupBy(ids, (placed) => placed.group);
   return [...groups.values()];
 }
 

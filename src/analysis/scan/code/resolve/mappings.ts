@@ -2,6 +2,7 @@
  * Models the calls that build mappings: `Map.of("orders", 3)`, `mapOf("orders" to 3)`,
  * `new Map([["orders", 3]])`, `topics.put("orders", 3)`.
  */
+import { addTo } from '../../../../base/collections/multimap.ts';
 import { addCall, putCall } from '../callPatterns.ts';
 import {
   anyElement,
@@ -79,11 +80,7 @@ export function getMappingValues(mapping: Mapping, key: string): readonly Expres
 
 function indexByKey({ entries }: Mapping): ReadonlyMap<string, readonly Expression[]> {
   const values = new Map<string, Expression[]>();
-  for (const { key, value } of entries) {
-    const existing = values.get(key);
-    if (existing === undefined) values.set(key, [value]);
-    else existing.push(value);
-  }
+  for (const { key, value } of entries) addTo(values, key, value);
   return values;
 }
 

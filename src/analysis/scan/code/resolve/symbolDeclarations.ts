@@ -2,6 +2,7 @@
  * The declarations of one name in a file, indexed by scope and by class. The same query returns the same
  * array, so callers can use it as a cache key.
  */
+import { addTo } from '../../../../base/collections/multimap.ts';
 import { partitionPoint } from '../../../../base/collections/partitionPoint.ts';
 import type { Declaration } from '../program.ts';
 import { type Scope, ScopeTree } from './scopeTree.ts';
@@ -42,11 +43,7 @@ export class SymbolDeclarations {
     );
     this.#functions = new ScopeTree(scopedDeclarations.filter(({ isFunction }) => isFunction === true));
     this.#membersByScope = new ScopeTree(this.members);
-    for (const member of this.members) {
-      const existing = this.#membersByOwner.get(member.owner ?? '');
-      if (existing === undefined) this.#membersByOwner.set(member.owner ?? '', [member]);
-      else existing.push(member);
-    }
+    for (const member of this.members) addTo(this.#membersByOwner, member.owner ?? '', member);
   }
 
   /**

@@ -1,4 +1,5 @@
 /** Infers the type of a receiver, and the library that it comes from. */
+import { addTo } from '../../../../base/collections/multimap.ts';
 import { equalsAny } from '../../patterns.ts';
 import { mockCall } from '../callPatterns.ts';
 import { type Declaration, type Expression, type Program, simpleName, simpleTypeName } from '../program.ts';
@@ -23,11 +24,7 @@ export class TypeResolver {
   constructor(program: Pick<Program, 'imports'>, scopes: SymbolTable, externalTypes?: ExternalTypeLookup) {
     this.#externalTypes = externalTypes;
     this.#scopes = scopes;
-    for (const { local, module } of program.imports) {
-      const existing = this.#modules.get(local ?? '');
-      if (existing === undefined) this.#modules.set(local ?? '', [module]);
-      else existing.push(module);
-    }
+    for (const { local, module } of program.imports) addTo(this.#modules, local ?? '', module);
   }
 
   /**

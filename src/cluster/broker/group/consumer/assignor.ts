@@ -1,6 +1,7 @@
 /**
  * The interface of server-side assignors, which compute a target assignment from the members' subscriptions.
  */
+import { addTo } from '../../../../base/collections/multimap.ts';
 
 export interface AssignableTopic {
   readonly id: string;
@@ -33,9 +34,7 @@ export function subscribersByTopic<Member extends Subscriber>(
     for (const subscribed of subscriber.topics) {
       const topic = topics.get(subscribed.id) ?? subscribed;
       topics.set(subscribed.id, topic);
-      const topicSubscribers = byTopic.get(topic);
-      if (topicSubscribers === undefined) byTopic.set(topic, [subscriber]);
-      else topicSubscribers.push(subscriber);
+      addTo(byTopic, topic, subscriber);
     }
   }
   return byTopic;

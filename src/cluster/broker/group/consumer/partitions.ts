@@ -2,6 +2,7 @@
  * Converts between sets of partition keys (see `partitionKey`) and the per-topic lists that requests and
  * records use.
  */
+import { addTo } from '../../../../base/collections/multimap.ts';
 import { partitionKey } from '../../partitionKey.ts';
 import type { TopicDirectory } from '../shardState.ts';
 
@@ -26,9 +27,7 @@ export function groupByTopic(keys: Iterable<string>): TopicPartitions[] {
   for (const key of keys) {
     const topicId = topicIdFromKey(key);
     const index = Number(key.slice(topicId.length + 1));
-    const indexes = topics.get(topicId);
-    if (indexes === undefined) topics.set(topicId, [index]);
-    else indexes.push(index);
+    addTo(topics, topicId, index);
   }
   return Array.from(topics, ([topicId, partitions]) => ({
     topicId,
