@@ -2,6 +2,7 @@
  * Supports incremental parsing. Finds the blocks above and below an edit that can be reused from the previous
  * parse.
  */
+import { partitionPoint } from '../../base/collections/partitionPoint.ts';
 import type { KafkaFile, PositionedBlock, Span } from './syntax.ts';
 
 interface UnchangedBlocks {
@@ -67,12 +68,5 @@ function commonLength(limit: number, isSame: (from: number, to: number) => boole
 
 /** Returns the index of the first block that starts at or after the offset. */
 function firstBlockIndexFrom(blocks: readonly PositionedBlock[], offset: number): number {
-  let low = 0;
-  let high = blocks.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((blocks[middle]?.start ?? 0) < offset) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return partitionPoint(blocks, ({ start }) => start < offset);
 }

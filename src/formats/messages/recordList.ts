@@ -1,4 +1,5 @@
 /** A sorted list of records and the subset that matches a filter, limited by count and size. */
+import { partitionPoint } from '../../base/collections/partitionPoint.ts';
 import type { StoredRecord } from './message.ts';
 
 export interface RecordBounds {
@@ -221,15 +222,5 @@ function mergeSorted(
 
 /** Returns the index of the first record that does not sort before `record`. */
 function lowerBound(records: readonly StoredRecord[], record: StoredRecord, order: RecordOrder): number {
-  let low = 0;
-  let high = records.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (order(records[middle] as StoredRecord, record) < 0) {
-      low = middle + 1;
-    } else {
-      high = middle;
-    }
-  }
-  return low;
+  return partitionPoint(records, (other) => order(other, record) < 0);
 }

@@ -2,6 +2,7 @@
  * The index of a log's aborted transactions, which read_committed consumers must skip (Kafka's
  * TransactionIndex). Open transactions are tracked in `producerState.ts`.
  */
+import { partitionPoint } from '../../../base/collections/partitionPoint.ts';
 
 export interface AbortedTransaction {
   readonly producerId: number;
@@ -55,13 +56,6 @@ export class AbortedTransactions {
   }
 
   #findFirstEndingAtOrAfter(offset: number): number {
-    let low = 0;
-    let high = this.#transactions.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.#transactions[middle]?.lastOffset ?? 0) < offset) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return partitionPoint(this.#transactions, ({ lastOffset }) => lastOffset < offset);
   }
 }

@@ -2,6 +2,7 @@
  * The facts about a segment that stay in memory while its batches are only in its file: a sparse index of
  * blocks, the leader epochs and the producer digest. They depend on no other segment.
  */
+import { partitionPoint } from '../../../base/collections/partitionPoint.ts';
 import { crc32c } from '../../../formats/protocol/crc32c.ts';
 import {
   batchHeaderSize,
@@ -99,14 +100,7 @@ export class SegmentSummary {
 
   /** Returns the block with the first batch that ends at or after `offset`. */
   findBlock(offset: number): Block | undefined {
-    let low = 0;
-    let high = this.blocks.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.blocks[middle]?.nextOffset ?? 0) <= offset) low = middle + 1;
-      else high = middle;
-    }
-    return this.blocks[low];
+    return this.blocks[partitionPoint(this.blocks, ({ nextOffset }) => nextOffset <= offset)];
   }
 
   #startBlock(baseOffset: number, firstBatchBytes: number): Block {

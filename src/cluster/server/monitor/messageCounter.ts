@@ -8,6 +8,7 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { partitionPoint } from '../../../base/collections/partitionPoint.ts';
 import { codecs } from '../../../formats/compression/codecs.ts';
 import {
   isLogAppendTime,
@@ -389,13 +390,7 @@ function countTail(
 
 /** Returns the index of the first run that ends after `offset`. */
 function findRun(runs: readonly Run[], offset: number): number {
-  let [low, high] = [0, runs.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((runs[middle] as Run).end <= offset) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return partitionPoint(runs, ({ end }) => end <= offset);
 }
 
 function isDense({ start, end, count }: Omit<Run, 'countBefore'>): boolean {

@@ -2,6 +2,7 @@
  * Reports the errors that protoc finds after parsing, such as duplicate names and numbers, and features that
  * proto3 does not support.
  */
+import { partitionPoint } from '../../../base/collections/partitionPoint.ts';
 import type { SchemaProblem } from '../schema.ts';
 import {
   type DescriptorProto,
@@ -97,14 +98,8 @@ function createRangeTest(ranges: readonly Range[]): (number: number) => boolean 
   const ends: number[] = [];
   for (const { end } of sorted) ends.push(Math.max(end, ends.at(-1) ?? 0));
   return (number) => {
-    let from = 0;
-    let to = sorted.length;
-    while (from < to) {
-      const middle = (from + to) >> 1;
-      if ((sorted[middle]?.start ?? 0) <= number) from = middle + 1;
-      else to = middle;
-    }
-    return number < (ends[from - 1] ?? 0);
+    const startedCount = partitionPoint(sorted, ({ start }) => start <= number);
+    return number < (ends[startedCount - 1] ?? 0);
   };
 }
 
