@@ -6,6 +6,7 @@
 import { resolve } from 'node:path';
 import type { Worker } from 'node:worker_threads';
 import type { WorkspaceIndex } from '../analysis/workspace/workspaceIndex.ts';
+import { withTimeout } from '../base/async/withTimeout.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import type { DiagnosisReport } from '../cluster/diagnosis/report.ts';
 import type {
@@ -70,22 +71,17 @@ export class RunningCluster implements Cluster {
     this.#options = options;
     this.#brokerTimeoutMs = Math.max(minBrokerTimeoutMs, startTimeoutMs ?? 0);
     const timeoutMs = startTimeoutMs ?? defaultStartTimeoutMs;
-    let timer: NodeJS.Timeout | undefined;
-    const timeout = new Promise<never>((_, reject) => {
-      const reason = `The cluster did not start within ${timeoutMs} ms.`;
-      timer = setTimeout(() => reject(new Error(reason)), timeoutMs);
-    });
     try {
       const started = this.#request({ type: 'start', options }, 'listening');
-      const { brokers, schemaRegistry } = await Promise.race([started, timeout]);
+      const { brokers, schemaRegistry } = await withTimeout(started, timeoutMs, () => {
+        throw new Error(`The cluster did not start within ${timeoutMs} ms.`);
+      });
       this.#schemaRegistryUrl = schemaRegistry?.url;
       this.brokers = brokers.map(({ host, port }) => `${options.advertisedHost ?? host}:${port}`);
     } catch (error) {
       // This rejects a pending start request, which then no longer keeps the process alive.
       await this.#keepProcessAlive(() => this.#channel.terminate());
       throw error;
-    } finally {
-      clearTimeout(timer);
     }
   }
 

@@ -7,6 +7,7 @@
 import { basename } from 'node:path';
 import { Emitter } from '../../base/async/emitter.ts';
 import { retry } from '../../base/async/retry.ts';
+import { withTimeout } from '../../base/async/withTimeout.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { monotonicNow } from '../../base/time/clock.ts';
 import type {
@@ -339,11 +340,6 @@ export function waitForPayloads(
   payloads: Promise<TopicPayloads | undefined>,
   warn: (reason: string) => void,
 ): Promise<TopicPayloads | undefined> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(resolve, readTimeoutMs, undefined);
-    void payloads
-      .catch((error) => void warn(errorMessage(error)))
-      .then(resolve)
-      .finally(() => clearTimeout(timer));
-  });
+  const reading = payloads.catch((error) => void warn(errorMessage(error)));
+  return withTimeout(reading, readTimeoutMs, () => undefined);
 }

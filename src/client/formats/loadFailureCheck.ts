@@ -1,4 +1,5 @@
 /** Finds the messages on which a consumer has failed, because a copy would probably fail too. */
+import { withTimeout } from '../../base/async/withTimeout.ts';
 import type { PartitionProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
 import { isDeadLetterOf, isErrorHeader } from '../../formats/messages/deadLetters/deadLetter.ts';
 import type { ReceivedRecord } from '../../formats/messages/message.ts';
@@ -133,8 +134,5 @@ function isRetriedOrBlocking({ partition, offset }: ReceivedRecord, progress: Pa
 }
 
 function resolveInTime<Result>(result: Promise<Result>): Promise<Result | undefined> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(resolve, failureTimeoutMs, undefined);
-    void result.then(resolve, () => resolve(undefined)).finally(() => clearTimeout(timer));
-  });
+  return withTimeout(result, failureTimeoutMs, () => undefined).catch(() => undefined);
 }

@@ -4,6 +4,7 @@
 
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
+import { withTimeout } from '../../base/async/withTimeout.ts';
 import { isJsonFormat } from '../../formats/messages/formats/readFormats.ts';
 import { listIdCandidates } from '../../formats/messages/ids/findIds.ts';
 import type { ReceivedRecord, StoredRecord } from '../../formats/messages/message.ts';
@@ -83,12 +84,7 @@ export async function loadTopicShape(
     if (shape === undefined || newest === undefined) return shape;
     return { ...shape, newestIds: newest.map(withStoredJson).map(toMessageText).map(listIdCandidates) };
   };
-  return await new Promise((resolve) => {
-    const timer = setTimeout(resolve, timeoutMs, undefined);
-    void inBackground(load)
-      .then(resolve, () => resolve(undefined))
-      .finally(() => clearTimeout(timer));
-  });
+  return await withTimeout(inBackground(load), timeoutMs, () => undefined).catch(() => undefined);
 }
 
 /** A new message must resemble the stored JSON, in which a date of Kafka Connect is a number. */
@@ -190,17 +186,13 @@ export function trySampleTopic(
   topic: string,
   options: SampleOptions = {},
 ): Promise<readonly StoredRecord[]> {
-  return new Promise((resolve) => {
-    const { readTimeoutMs = timeoutMs / 2 } = options;
-    const fail = (error?: unknown): void => {
-      options.onIncomplete?.(error);
-      resolve([]);
-    };
-    const timer = setTimeout(fail, readTimeoutMs + timeoutMs / 2);
-    void sampleTopic(service, topic, { ...options, readTimeoutMs })
-      .then(resolve, fail)
-      .finally(() => clearTimeout(timer));
-  });
+  const { readTimeoutMs = timeoutMs / 2 } = options;
+  const fail = (error?: unknown): readonly StoredRecord[] => {
+    options.onIncomplete?.(error);
+    return [];
+  };
+  const sample = sampleTopic(service, topic, { ...options, readTimeoutMs }).catch(fail);
+  return withTimeout(sample, readTimeoutMs + timeoutMs / 2, fail);
 }
 
 async function readNewest(

@@ -1,5 +1,6 @@
 /** Shows the progress of work. Only long work that can be cancelled gets a notification. */
 import * as vscode from 'vscode';
+import { withTimeout } from '../../base/async/withTimeout.ts';
 import type { Progress } from '../../views/dashboard/host/dashboardHost.ts';
 import { longWorkMs } from '../../views/dashboard/host/progress.ts';
 import { escapeLinksAndIcons } from './escapeLinksAndIcons.ts';
@@ -56,13 +57,8 @@ function escapeReports(indicator: Indicator): Indicator {
 }
 
 function takesLong(task: Promise<unknown>): Promise<boolean> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(resolve, longWorkMs, true);
-    void Promise.allSettled([task]).then(() => {
-      clearTimeout(timer);
-      resolve(false);
-    });
-  });
+  const ending = Promise.allSettled([task]).then(() => false);
+  return withTimeout(ending, longWorkMs, () => true);
 }
 
 /** Shows a progress bar in the Kafka view while the task runs. */

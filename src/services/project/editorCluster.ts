@@ -7,6 +7,7 @@ import { rmSync, type Stats } from 'node:fs';
 import { chmod, mkdir, readdir, readFile, realpath, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { withTimeout } from '../../base/async/withTimeout.ts';
 import { containsPath } from '../../base/files/containsPath.ts';
 import { isInOtherCheckout } from '../../base/files/otherCheckouts.ts';
 import { getUserStateFolder } from '../../base/files/userStateFolder.ts';
@@ -156,15 +157,11 @@ async function isRunning({ bootstrapServers, security, clusterId }: Announcement
     const profile = { id: 'probe', name: server, bootstrapServers: [server], security };
     return new ClusterClient({ profile, clientId: 'eddy-probe' });
   });
-  let timer: NodeJS.Timeout | undefined;
-  const timeout = new Promise<undefined>((resolve) => {
-    timer = setTimeout(() => resolve(undefined), verifyTimeoutMs);
-  });
   try {
-    const info = await Promise.race([Promise.any(clients.map((client) => client.metadata())), timeout]);
+    const firstResponse = Promise.any(clients.map((client) => client.metadata()));
+    const info = await withTimeout(firstResponse, verifyTimeoutMs, () => undefined);
     return info?.clusterId === clusterId;
   } finally {
-    clearTimeout(timer);
     await Promise.all(clients.map((client) => client.close()));
   }
 }

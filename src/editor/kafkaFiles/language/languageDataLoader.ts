@@ -7,6 +7,7 @@
 import { relative, sep } from 'node:path';
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../../base/async/disposable.ts';
+import { withTimeout } from '../../../base/async/withTimeout.ts';
 import { generatedFolders, toFolderGlob } from '../../../base/files/skippedFolders.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
@@ -105,11 +106,8 @@ export class LanguageDataLoader implements vscode.Disposable {
         inBackground(async () => Object.assign(data, { [name]: await this.#loaders[name](request) })),
       ),
     );
-    const timedOut = await new Promise<boolean>((resolve) => {
-      const timer = setTimeout(resolve, timeoutMs, true);
-      void allLoaded.then(() => resolve(false)).finally(() => clearTimeout(timer));
-    });
-    return { data, timedOut };
+    const results = await withTimeout(allLoaded, timeoutMs, () => undefined);
+    return { data, timedOut: results === undefined };
   }
 
   dispose(): void {
