@@ -7,7 +7,6 @@ import { unescapePrintable } from '../../src/base/text/printableEscapes.ts';
 import type { RecordDetail, SelectedRecord } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button, iconButton, radioGroup } from '../controls/controls.ts';
 import { type MenuItemOptions, menuItem, moreMenu } from '../controls/moreMenu.ts';
-import type { NumberFormatter } from '../format/format.ts';
 import { renderDetailSections } from './detailSections.ts';
 import { renderFailure } from './failureDetail.ts';
 import { openFind, renderFindBar } from './findBar.ts';
@@ -21,7 +20,6 @@ import { selectStep } from './traceActions.ts';
 import { getDisplayBytes, isJson, renderValueView, resolveValueFormat } from './valueView.ts';
 
 export interface DetailInput {
-  readonly numbers: NumberFormatter;
   readonly detail: RecordDetail;
   readonly selected: SelectedRecord | null;
   readonly total: number;

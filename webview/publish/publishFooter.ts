@@ -21,7 +21,7 @@ export function renderFooter(input: FormInput): TemplateResult {
   const disabled = sending !== null || !canPublish();
   const canCancel = sending !== null || schedule?.isStopping === true;
   return html`<div class="foot">
-    ${renderFieldProblems(problems, null, 'topic', 'cluster')}
+    ${renderFieldProblems(problems, null, 'topic')}
     ${button({
       label: getPublishLabel(input),
       appearance: 'primary',

@@ -168,10 +168,6 @@ export class ConnectionPool {
     return this.#unreachable.has(addressKey(broker));
   }
 
-  get closed(): boolean {
-    return this.signal.aborted;
-  }
-
   /** Pending requests fail with `CLOSED`. */
   async close(): Promise<void> {
     this.#closing.abort(localError('CLOSED', 'The connection to the cluster was closed.'));

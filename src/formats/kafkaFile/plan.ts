@@ -78,8 +78,6 @@ export interface ProducerPlan {
   readonly acks: Acks | undefined;
   /** The time between records. Undefined if the block does not repeat. */
   readonly intervalMs: number | undefined;
-  /** The cluster that the block requires (`-- @cluster: embedded`). */
-  readonly cluster: string | undefined;
 }
 
 interface HeaderPlan {
@@ -97,7 +95,6 @@ export interface ConsumerPlan {
   readonly partitions: readonly number[] | undefined;
   readonly keyFormat: DataFormat;
   readonly valueFormat: DataFormat;
-  readonly cluster: string | undefined;
 }
 
 export type PlanResult<T> =
@@ -128,12 +125,7 @@ export function planProducer(
   }
   const partition = resolveVariables(fields.partition, scope, problems);
   const timestamp = resolveVariables(fields.timestamp, scope, problems);
-  const cluster = scope?.cluster ?? fields.cluster;
-  const plan = planFields(
-    { ...fields, topic, partition, timestamp, cluster, hasVariables: true },
-    report,
-    functions,
-  );
+  const plan = planFields({ ...fields, topic, partition, timestamp, hasVariables: true }, report, functions);
   const hasCarriageReturns = block.value !== undefined && plan.value?.text.includes('\r') === true;
   const value = hasCarriageReturns ? valueTemplate(block.value) : plan.value;
   if (source === undefined) return toPlanResult({ ...plan, value }, problems);
@@ -206,7 +198,6 @@ export function planFields(
     timestampText: fields.timestamp?.text,
     acks: read('acks', fields.acks, readAcks),
     intervalMs: read('every', fields.every, readInterval),
-    cluster: fields.cluster,
   };
 }
 
@@ -244,7 +235,6 @@ export function planConsumer(block: ConsumerBlock, scope?: VariableScope): PlanR
       partitions === undefined || partitions.text === '' ? undefined : read(partitions, readPartitions),
     keyFormat: format('key'),
     valueFormat: format('value'),
-    cluster: scope?.cluster ?? findPragma(block, 'cluster')?.value.text,
   };
   return toPlanResult(plan, problems);
 }

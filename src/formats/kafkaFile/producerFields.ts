@@ -29,7 +29,6 @@ export interface ProducerFields {
   readonly timestamp: TextSpan | undefined;
   readonly acks: TextSpan | undefined;
   readonly every: TextSpan | undefined;
-  readonly cluster: string | undefined;
   /** True for a block. The Publish form does not support variables. */
   readonly hasVariables?: boolean;
 }
@@ -75,7 +74,6 @@ export function readProducerFields(block: ProducerBlock, report: FieldProblemRep
     timestamp: pragma('timestamp'),
     acks: pragma('acks'),
     every: property('every'),
-    cluster: pragma('cluster')?.text,
   };
 }
 

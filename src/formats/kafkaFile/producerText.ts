@@ -97,7 +97,6 @@ export function planProducerText(
       timestamp: optionalSpan(text.timestamp),
       acks: optionalSpan(text.acks),
       every: optionalSpan(text.every),
-      cluster: undefined,
     },
     (field, problem) => {
       if (problem.severity === 'error') problems.push({ field, problem });

@@ -315,7 +315,7 @@ class GraphBuilder {
 
   #toFoldedTopic(name: string, kind: FoldedTopic['kind']): FoldedTopic {
     const { messageCount, facts } = this.#clusterTopics.get(name) ?? {};
-    return { name, kind, messageCount, facts, isMissing: this.#getState(name) === 'missing' };
+    return { name, kind, messageCount, facts };
   }
 
   #createTopicNode(

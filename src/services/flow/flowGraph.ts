@@ -154,8 +154,6 @@ export interface FoldedTopic {
   readonly kind: 'retry' | 'deadLetter' | 'streams' | 'connect';
   readonly messageCount: number | undefined;
   readonly facts?: TopicFacts | undefined;
-  /** True if the code uses the topic, and the cluster lacks it. */
-  readonly isMissing?: boolean;
 }
 
 export type FlowNode = ServiceNode | TopicNode;

@@ -6,7 +6,7 @@ import type { SecretChanges, SecretField } from './savedCluster.ts';
 export type SecretPrompt =
   | { readonly kind: 'text'; readonly value: string; readonly mayBeEmpty: boolean }
   /** A secret is stored, so the user chooses what to do with it. */
-  | { readonly kind: 'choice'; readonly mayForget: boolean };
+  | { readonly kind: 'choice' };
 
 /**
  * @param isRequired true if the login needs the secret
@@ -20,7 +20,7 @@ export function chooseSecretPrompt(
 ): SecretPrompt {
   const enteredText = changes[field];
   return isStored && typeof enteredText !== 'string'
-    ? { kind: 'choice', mayForget: !isRequired }
+    ? { kind: 'choice' }
     : { kind: 'text', value: enteredText ?? '', mayBeEmpty: !isRequired };
 }
 

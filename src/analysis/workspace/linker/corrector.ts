@@ -65,7 +65,6 @@ export class Corrector {
       const { groupIds, clientIds, transactionalIds } = ids.listIds(folder, this.#movedUses);
       return {
         folder,
-        libraries: this.#modules.listLibraries(folder),
         groupIds: groupIds.filter(isOwn),
         clientIds: [...clientIds.filter(isOwn), ...this.#listMovedClientIds(folder)],
         transactionalIds: transactionalIds.filter(isOwn),

@@ -6,8 +6,6 @@ import type { DeclaredIds } from './ids.ts';
 export interface Service extends Partial<DeclaredIds> {
   /** The path relative to the scanned folder, with forward slashes. The scanned folder itself is `.`. */
   readonly folder: string;
-  /** The folders of the modules that the service depends on, directly or not, in classpath order. */
-  readonly libraries: readonly string[];
   /** The qualified names of the Java and Kotlin classes that may start the service. */
   readonly mainClasses?: readonly string[];
 }

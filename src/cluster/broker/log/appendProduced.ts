@@ -1,11 +1,6 @@
 /** The steps of `Log.appendAsLeader`: validation, the check for duplicates, and the assignment of offsets. */
 import { errorCodes } from '../../../formats/protocol/errors.ts';
-import {
-  hasBatchAt,
-  noTimestamp,
-  readBatchSize,
-  readMaxTimestamp,
-} from '../../../formats/protocol/recordBatch.ts';
+import { hasBatchAt, noTimestamp, readBatchSize } from '../../../formats/protocol/recordBatch.ts';
 import { type AppendResult, duplicateAppend, rejectedAppend } from './appendResult.ts';
 import type { Log } from './log.ts';
 import { setMaxTimestamp } from './maxTimestamp.ts';
@@ -41,8 +36,6 @@ export function appendProduced(
   }
   const { messageTimestampType: timestampType } = log.configs;
   const firstOffset = log.logEndOffset;
-  const sizeBefore = log.sizeBytes;
-  let maxTimestamp = noTimestamp;
   let position = 0;
   for (const batchMaxTimestamp of validated) {
     const batch = writer.copy(position, readBatchSize(records, position));
@@ -50,7 +43,6 @@ export function appendProduced(
     setMaxTimestamp(batch, 0, batchMaxTimestamp);
     stampBatch(batch, { baseOffset: log.logEndOffset, leaderEpoch, now, timestampType });
     writer.append(batch);
-    maxTimestamp = Math.max(maxTimestamp, readMaxTimestamp(batch, 0));
   }
   return {
     error: errorCodes.NONE,
@@ -58,7 +50,5 @@ export function appendProduced(
     lastOffset: log.logEndOffset - 1,
     logAppendTime: timestampType === 'LogAppendTime' ? now : noTimestamp,
     duplicate: false,
-    bytes: log.sizeBytes - sizeBefore,
-    maxTimestamp,
   };
 }

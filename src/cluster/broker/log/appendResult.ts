@@ -18,9 +18,6 @@ export interface AppendResult {
    */
   readonly logAppendTime: number;
   readonly duplicate: boolean;
-  /** Bytes added to the log. */
-  readonly bytes: number;
-  readonly maxTimestamp: number;
 }
 
 export function rejectedAppend({ error, message, recordErrors }: AppendRejection): AppendResult {
@@ -32,8 +29,6 @@ export function rejectedAppend({ error, message, recordErrors }: AppendRejection
     lastOffset: -1,
     logAppendTime: noTimestamp,
     duplicate: false,
-    bytes: 0,
-    maxTimestamp: noTimestamp,
   };
 }
 
@@ -47,7 +42,5 @@ export function duplicateAppend(original: BatchMetadata): AppendResult {
     lastOffset: original.lastOffset,
     logAppendTime: original.timestamp,
     duplicate: true,
-    bytes: 0,
-    maxTimestamp: original.timestamp,
   };
 }

@@ -62,6 +62,7 @@ export class EmbeddedCluster {
   #lastStop: Promise<void> | undefined;
   #stopFlag: Int32Array | undefined;
   #memory: MemoryStatus | undefined;
+  /** The IDs of the clients that were connected at the last `refreshNodes`. */
   #clients: readonly string[] = [];
   #state: EmbeddedState = { kind: 'stopped' };
 
@@ -74,11 +75,6 @@ export class EmbeddedCluster {
 
   get state(): EmbeddedState {
     return this.#state;
-  }
-
-  /** The IDs of the clients that were connected at the last `refreshNodes`. */
-  get clients(): readonly string[] {
-    return this.#clients;
   }
 
   /** The interface for views. Undefined unless the cluster is running. */

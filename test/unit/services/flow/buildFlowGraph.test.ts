@@ -214,7 +214,7 @@ describe('buildFlowGraph: folding', () => {
     it(`folds ${name}`, () => {
       const graph = build({ billing }, { topics: { orders: 1, [name]: 2 } });
       assert.deepEqual(findTopic(graph, 'orders')?.foldedTopics, [
-        { name, kind, messageCount: 2, facts: undefined, isMissing: false },
+        { name, kind, messageCount: 2, facts: undefined },
       ]);
       assert.equal(findTopic(graph, 'orders')?.needsAttention, kind === 'deadLetter');
       assert.equal(findTopic(graph, name), undefined);

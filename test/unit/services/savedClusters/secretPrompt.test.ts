@@ -17,11 +17,11 @@ describe('chooseSecretPrompt', () => {
   });
 
   it('offers to keep or change a stored password, but not to remove it', () => {
-    assert.deepEqual(chooseSecretPrompt({}, 'password', true, true), { kind: 'choice', mayForget: false });
+    assert.deepEqual(chooseSecretPrompt({}, 'password', true, true), { kind: 'choice' });
   });
 
   it('offers to remove a stored passphrase and does not require one', () => {
-    assert.deepEqual(chooseSecretPrompt({}, 'passphrase', true, false), { kind: 'choice', mayForget: true });
+    assert.deepEqual(chooseSecretPrompt({}, 'passphrase', true, false), { kind: 'choice' });
     assert.deepEqual(chooseSecretPrompt({}, 'passphrase', false, false), {
       kind: 'text',
       value: '',

@@ -11,7 +11,6 @@ export class SyntaxNode {
   /** The offset of the node's row in `SyntaxTree.nodes`. */
   readonly id: number;
   readonly type: string;
-  readonly isNamed: boolean;
   readonly parent: SyntaxNode | undefined;
   /** The node's expression, cached by `readProgram`. */
   expression: Expression | undefined;
@@ -25,7 +24,6 @@ export class SyntaxNode {
     this.parent = parent;
     const kind = tree.kinds[this.#cell(nodeColumn.kind)];
     this.type = kind?.type ?? '';
-    this.isNamed = kind?.isNamed ?? false;
   }
 
   get startIndex(): number {

@@ -11,7 +11,7 @@ const build = (file: object) =>
     {
       root: '/shop',
       files: [],
-      services: [...folders, 'apps/web'].map((folder) => ({ folder, libraries: [] })),
+      services: [...folders, 'apps/web'].map((folder) => ({ folder })),
       uses: folders.flatMap((serviceFolder) =>
         (['reads', 'writes'] as const).map((role) => ({
           name: 'orders',

@@ -27,8 +27,6 @@ describe('Log: append as leader', () => {
       lastOffset: 104,
       logAppendTime: -1,
       duplicate: false,
-      bytes: sent.length,
-      maxTimestamp: noon,
     });
     assert.ok(sent.equals(original), 'the bytes of the caller changed');
     const stored = allBatches(log)[1];
@@ -50,7 +48,7 @@ describe('Log: append as leader', () => {
   it('sets the timestamp and updates the CRC with LogAppendTime', () => {
     const log = createLog({ messageTimestampType: 'LogAppendTime' });
     const result = log.appendAsLeader(createBatch('a', 'b'), 0, noon + 5, 'client');
-    assert.deepEqual([result.logAppendTime, result.maxTimestamp], [noon + 5, noon + 5]);
+    assert.equal(result.logAppendTime, noon + 5);
     const [stored] = allBatches(log);
     assert.ok(stored !== undefined);
     assert.ok(header.isLogAppendTime(stored, 0));
@@ -78,7 +76,7 @@ describe('Log: append as leader', () => {
     const bad = createBatch('b');
     bad[bad.length - 1] = 0xff;
     const result = log.appendAsLeader(Buffer.concat([createBatch('a'), bad]), 0, noon, 'coordinator');
-    assert.deepEqual([result.error, result.firstOffset, result.bytes], [2, -1, 0]);
+    assert.deepEqual([result.error, result.firstOffset], [2, -1]);
     assert.deepEqual([log.logEndOffset, log.sizeBytes], [0, 0]);
   });
 

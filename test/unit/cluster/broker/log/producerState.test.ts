@@ -52,15 +52,8 @@ describe('idempotent producers', () => {
         return;
       }
       assert.deepEqual(
-        [
-          result.error,
-          result.duplicate,
-          result.firstOffset,
-          result.lastOffset,
-          result.logAppendTime,
-          result.bytes,
-        ],
-        [NONE, true, 1 + index * 3, 3 + index * 3, noon, 0],
+        [result.error, result.duplicate, result.firstOffset, result.lastOffset, result.logAppendTime],
+        [NONE, true, 1 + index * 3, 3 + index * 3, noon],
       );
     });
     assert.equal(log.sizeBytes, sizeBytes);

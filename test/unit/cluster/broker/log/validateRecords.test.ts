@@ -201,9 +201,8 @@ describe('record validation', () => {
           const mutated = Buffer.from(batch);
           for (const [position, byte] of changes) mutated[position] = byte;
           const log = createLog({ cleanupPolicy: ['compact'] });
-          const { error, bytes } = log.appendAsLeader(fixCrc ? withCrc(mutated) : mutated, 0, noon, 'client');
-          assert.equal(log.sizeBytes, bytes);
-          assert.equal(error === 0, bytes > 0);
+          const { error } = log.appendAsLeader(fixCrc ? withCrc(mutated) : mutated, 0, noon, 'client');
+          assert.equal(log.sizeBytes, error === 0 ? mutated.length : 0);
         },
       ),
       { numRuns: scaleRuns(3000) },
