@@ -54,8 +54,8 @@ export interface TopicWrites {
   readonly acks: number;
   readonly isIdempotent: boolean;
   readonly lastSentAt: number;
-  /** See `TopicPublisher.isConnected`. A running cluster of 0.13.0 omits it. */
-  readonly isConnected?: boolean;
+  /** See `TopicPublisher.isConnected`. Other processes can share the client's ID. */
+  readonly isConnected: boolean;
 }
 
 export interface PublisherList {
@@ -94,9 +94,4 @@ export interface ClientError {
   readonly error: ErrorName;
   readonly topic?: string | undefined;
   readonly groupId?: string | undefined;
-}
-
-/** Returns true if the client's publisher of one topic is connected. Other processes can share its ID. */
-export function isPublisherConnected(client: ClientSummary, writes: TopicWrites): boolean {
-  return writes.isConnected ?? client.connectionCount > 0;
 }

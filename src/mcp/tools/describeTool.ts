@@ -11,7 +11,6 @@ import { groupsByTopic, listUnsubscribedTopics } from '../../client/groups/group
 import type { ClusterInfo, GroupDetail } from '../../client/model.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { findTopicChoice } from '../../client/schemas/topicChoices.ts';
-import { isPublisherConnected } from '../../cluster/diagnosis/clientList.ts';
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 import { describeNote } from '../../cluster/diagnosis/progress/describeProgress.ts';
 import { findIdleReason, type Progress } from '../../cluster/diagnosis/progress/groupProgress.ts';
@@ -284,9 +283,7 @@ async function listClients(service: ClusterService, topic?: string) {
       lastSent: new Date(lastSentAt).toJSON(),
     }));
     const isConnected =
-      topic === undefined
-        ? connectionCount > 0
-        : selected.some((written) => isPublisherConnected(client, written));
+      topic === undefined ? connectionCount > 0 : selected.some((written) => written.isConnected);
     return [{ clientId, library, isConnected, writes, reads, lateStart, lastError }];
   });
 }

@@ -1,11 +1,7 @@
 /** Builds the rows of the applications that an Eddy cluster has observed publishing to a topic. */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import {
-  type ClientSummary,
-  isPublisherConnected,
-  type TopicWrites,
-} from '../../cluster/diagnosis/clientList.ts';
+import type { ClientSummary, TopicWrites } from '../../cluster/diagnosis/clientList.ts';
 import { joinLabels } from './labels.ts';
 import type { TreeNode } from './tree.ts';
 
@@ -44,8 +40,7 @@ function publisherNode(
   l10n: FormattingLocalizer,
 ): TreeNode {
   const { clientId, family, library, version, lastError } = client;
-  const isConnected = isPublisherConnected(client, writes);
-  const { topic, acks, isIdempotent } = writes;
+  const { topic, acks, isIdempotent, isConnected } = writes;
   const clientName = clientId || l10n.t('(no client ID)');
   const label = programs?.listPublishers(topic, clientId).join(', ') || clientName;
   const description = joinLabels([

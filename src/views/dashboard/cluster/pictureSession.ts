@@ -6,7 +6,7 @@
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import { toMonotonic } from '../../../base/time/clock.ts';
 import type { PartitionOffsets, TopicInfo } from '../../../client/model.ts';
-import { type ClientList, isPublisherConnected } from '../../../cluster/diagnosis/clientList.ts';
+import type { ClientList } from '../../../cluster/diagnosis/clientList.ts';
 import type { ClusterControl } from '../../../services/clusters/embedded/clusterControl.ts';
 import { hasLaggingReplica, listFreshOffsets } from '../../../services/clusters/live/clusterSnapshot.ts';
 import type { Demand } from '../../../services/clusters/live/demand.ts';
@@ -167,13 +167,12 @@ export class PictureSession {
   /** Lists the connected publishers and the recent ones. A short script has already disconnected. */
   #listPublishers(topic: string, { clients }: ClientList): readonly string[] {
     const since = this.#frame.now() - growthWindowMs.local;
-    const names = clients.flatMap((client) => {
-      const { clientId, family, writes } = client;
+    const names = clients.flatMap(({ clientId, family, writes }) => {
       const write = writes.find((candidate) => candidate.topic === topic);
       if (write === undefined) return [];
       const isRecent = write.lastSentAt > since;
       if (family === 'eddy') return isRecent ? ['Eddy'] : [];
-      if (!isRecent && !isPublisherConnected(client, write)) return [];
+      if (!isRecent && !write.isConnected) return [];
       const programs = this.#deps.programs?.listPublishers(topic, clientId) ?? [];
       return programs.length > 0 ? programs : [clientId];
     });

@@ -3,7 +3,15 @@ import type { ClientSummary, TopicWrites } from '../../../../src/cluster/diagnos
 
 export function createWrites(changes: Partial<TopicWrites> = {}): TopicWrites {
   const totals = { messageCount: 20, batchCount: 2, sizeBytes: 1_000, messagesPerSecond: 4 };
-  return { topic: 'orders', ...totals, acks: -1, isIdempotent: true, lastSentAt: 0, ...changes };
+  return {
+    topic: 'orders',
+    ...totals,
+    acks: -1,
+    isIdempotent: true,
+    lastSentAt: 0,
+    isConnected: true,
+    ...changes,
+  };
 }
 
 export function createClient(clientId: string, changes: Partial<ClientSummary> = {}): ClientSummary {

@@ -10,7 +10,7 @@ describe('topicPublisherNodes', () => {
       [
         createClient('shop', { writes: [createWrites({ messagesPerSecond: 1_200 })] }),
         createClient('', { writes: [createWrites({ messagesPerSecond: 0 })] }),
-        createClient('import', { connectionCount: 0 }),
+        createClient('import', { writes: [createWrites({ isConnected: false })] }),
         createClient('eddy', { family: 'eddy' }),
       ],
       l10n,

@@ -32,8 +32,8 @@ function withTopics(topics: readonly TopicInfo[]): Pick<ClusterSnapshot, 'cluste
   return { cluster: { ...createSnapshot().cluster, topics } };
 }
 
-function createPublisher(topic: string, messagesPerSecond: number): ClientSummary {
-  const counts = { messageCount: 1, batchCount: 1, sizeBytes: 1 };
+function createPublisher(topic: string, messagesPerSecond: number, isConnected = true): ClientSummary {
+  const counts = { messageCount: 1, batchCount: 1, sizeBytes: 1, isConnected };
   const writes = [{ ...counts, topic, messagesPerSecond, acks: 1, isIdempotent: false, lastSentAt: 0 }];
   return {
     clientId: `${topic}-app`,
@@ -199,7 +199,7 @@ describe('PictureSession on a local cluster', () => {
   });
 
   it('names a disconnected publisher only for a few seconds after its last message', async () => {
-    page.clients = [{ ...createPublisher('orders', 1), connectionCount: 0 }];
+    page.clients = [createPublisher('orders', 1, false)];
     assert.deepEqual((await page.show())?.publishers, ['orders-app']);
     assert.deepEqual((await page.show({ at: 60_000 }))?.publishers, []);
   });
