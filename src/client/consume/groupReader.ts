@@ -16,7 +16,7 @@ import type { ClusterProfile, PartitionOffset } from '../model.ts';
 import { type FetchHandlers, FetchLoop } from './fetchLoop.ts';
 import { listOffsets } from './offsets.ts';
 
-interface GroupReaderOptions extends IsolationOption {
+export interface GroupReaderOptions extends IsolationOption {
   readonly profile: ClusterProfile;
   readonly groupId: string;
   readonly topics: readonly string[];

@@ -7,28 +7,15 @@ import { Emitter, type Event } from '../../base/async/emitter.ts';
 import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { groupByTopic } from '../connection/metadata.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
-import type { GroupProtocol } from '../groups/membership.ts';
-import type { ClusterProfile, PartitionOffset } from '../model.ts';
-import { GroupReader } from './groupReader.ts';
+import type { PartitionOffset } from '../model.ts';
+import { GroupReader, type GroupReaderOptions } from './groupReader.ts';
 import { Pacer } from './pacer.ts';
 
-export interface PracticeConsumerOptions {
-  readonly profile: ClusterProfile;
-  readonly groupId: string;
-  readonly topics: readonly string[];
+export interface PracticeConsumerOptions extends Omit<GroupReaderOptions, 'from' | 'isolation'> {
   /** An ID from `practiceClientId`. */
   readonly clientId: string;
   /** The processing rate. At 0, the consumer keeps its partitions but processes nothing. */
   readonly messagesPerSecond: number;
-  /** Defaults to `classic`. */
-  readonly protocol?: GroupProtocol | undefined;
-  /** The instance ID of a static member. */
-  readonly instanceId?: string | undefined;
-  /**
-   * The session timeout. Defaults to 10 seconds. With `group.protocol=consumer`, the group's config
-   * determines the timeout instead.
-   */
-  readonly sessionTimeoutMs?: number | undefined;
 }
 
 /** A member is `idle` if it has no partitions, because the group has more members than partitions. */

@@ -3,7 +3,7 @@
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import { isUserTopic } from '../../formats/naming/derivedTopics.ts';
-import { joinLabels } from './labels.ts';
+import { noticeNode } from './notices.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
 /** Once the cluster has a user topic, only the step to connect remains, until an application connects. */
@@ -50,11 +50,5 @@ function stepNode(
   id: string,
   view: Pick<ItemView, 'label' | 'icon' | 'command'> & Partial<ItemView>,
 ): TreeNode {
-  const accessibilityLabel = joinLabels([view.label, view.description]);
-  return {
-    id: `next ${id}`,
-    target: {},
-    view: { context: 'next', collapsible: 'none', accessibilityLabel, ...view },
-    children: [],
-  };
+  return { ...noticeNode(id, { context: 'next', ...view }), id: `next ${id}` };
 }

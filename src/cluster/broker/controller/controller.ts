@@ -46,16 +46,9 @@ export interface ControllerState {
   activeMs(): number;
 }
 
-export interface ControllerOptions {
-  readonly image: MetadataImage;
+export interface ControllerOptions extends Omit<ControllerState, 'sessions' | 'nextOffset' | 'activeMs'> {
   readonly quorum: QuorumNode;
-  readonly configs: BrokerConfigs;
   readonly timers: Timers;
-  readonly createTopicPolicy: CreateTopicPolicy;
-  readonly minProducerId?: number | undefined;
-  readonly scramHashes?: ScramHashes | undefined;
-  random(): number;
-  newUuid(): string;
 }
 
 /** Kafka's undocumented `unclean.leader.election.interval.ms`. */

@@ -4,21 +4,12 @@ import { consumerGroupDescribeApi } from '../../../formats/protocol/messages/con
 import { describedModernGroupError } from '../group/errorResponses.ts';
 import type { DescribedConsumerGroup } from '../group/messageTypes.ts';
 import { type ClientPermissions, withAuthorizedOperations } from '../security/permissions.ts';
-import { aclOn } from '../security/requiredAcls.ts';
-import { findGroupShard } from './groupHandler.ts';
+import { describeGroupsAcls, findGroupShard } from './groupHandler.ts';
 import { handler } from './handler.ts';
 
 export const consumerGroupDescribe = handler({
   api: consumerGroupDescribeApi,
-  acls: {
-    items: [
-      {
-        requestField: 'groupIds',
-        responseField: 'groups',
-        required: (groupId) => aclOn('group', 'describe', groupId),
-      },
-    ],
-  },
+  acls: describeGroupsAcls,
   handle(broker, { groupIds, includeAuthorizedOperations }, { permissions }, respond) {
     const groups = groupIds.map((groupId) => {
       const { shard, error } = findGroupShard(broker, groupId);

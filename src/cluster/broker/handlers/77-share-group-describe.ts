@@ -3,22 +3,13 @@ import { errorCodes, getErrorMessage } from '../../../formats/protocol/errors.ts
 import { shareGroupDescribeApi } from '../../../formats/protocol/messages/shareGroupDescribe.ts';
 import { describedModernGroupError } from '../group/errorResponses.ts';
 import { withAuthorizedOperations } from '../security/permissions.ts';
-import { aclOn } from '../security/requiredAcls.ts';
 import { unauthorizedTopicsMessage } from './69-consumer-group-describe.ts';
-import { findGroupShard } from './groupHandler.ts';
+import { describeGroupsAcls, findGroupShard } from './groupHandler.ts';
 import { handler } from './handler.ts';
 
 export const shareGroupDescribe = handler({
   api: shareGroupDescribeApi,
-  acls: {
-    items: [
-      {
-        requestField: 'groupIds',
-        responseField: 'groups',
-        required: (groupId) => aclOn('group', 'describe', groupId),
-      },
-    ],
-  },
+  acls: describeGroupsAcls,
   handle(broker, { groupIds, includeAuthorizedOperations }, { permissions }, respond) {
     const groups = groupIds.map((groupId) => {
       const { shard, error } = findGroupShard(broker, groupId);

@@ -6,21 +6,12 @@ import { streamsGroupDescribeApi } from '../../../formats/protocol/messages/stre
 import { type DescribedStreamsGroup, streamsGroupError } from '../group/streams/describe.ts';
 import { topologyTopicNames } from '../group/streams/topology.ts';
 import { type ClientPermissions, withAuthorizedOperations } from '../security/permissions.ts';
-import { aclOn } from '../security/requiredAcls.ts';
-import { findGroupShard } from './groupHandler.ts';
+import { describeGroupsAcls, findGroupShard } from './groupHandler.ts';
 import { handler } from './handler.ts';
 
 export const streamsGroupDescribe = handler({
   api: streamsGroupDescribeApi,
-  acls: {
-    items: [
-      {
-        requestField: 'groupIds',
-        responseField: 'groups',
-        required: (groupId) => aclOn('group', 'describe', groupId),
-      },
-    ],
-  },
+  acls: describeGroupsAcls,
   handle(broker, request, { permissions }, respond) {
     const groups = request.groupIds.map((groupId) => {
       const { shard, error } = findGroupShard(broker, groupId);

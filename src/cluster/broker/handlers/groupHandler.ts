@@ -60,3 +60,14 @@ export function groupHandler<A extends Api>({
     failed,
   });
 }
+
+/** The ACLs of the requests that describe consumer, share and streams groups. */
+export const describeGroupsAcls = {
+  items: [
+    {
+      requestField: 'groupIds',
+      responseField: 'groups',
+      required: (groupId: string) => aclOn('group', 'describe', groupId),
+    },
+  ],
+} as const;
