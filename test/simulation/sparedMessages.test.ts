@@ -243,21 +243,43 @@ for (const place of ['in memory', 'on disk'] as const) {
         assert.equal(getEndOffset(), endOffset + 3);
       });
 
-      it('gives writers half of what a commit frees, while the backlog is still too large', () => {
+      // The second commit returns the backlog to its share.
+      for (const freedMebibytes of [3.5, 6.5])
+        it(`gives writers about half of the ${freedMebibytes} MiB that a commit frees`, () => {
+          cluster.delete('load');
+          cluster.create('load');
+          member.leave();
+          cluster.write('load', 14);
+          const late = join(cluster, 'late');
+          late.commit(0);
+          while (cluster.usage.throttledTopics?.length === 0) cluster.write('load', 0.01, 50_000);
+          late.commit(Math.floor((getEndOffset() * freedMebibytes) / 14));
+          cluster.test.advance(200);
+          const startMs = cluster.test.now;
+          cluster.write('load', freedMebibytes * 0.37, 100_000);
+          assert.ok(cluster.test.now - startMs < 1_000);
+          cluster.write('load', freedMebibytes * 0.25, 100_000);
+          assert.ok(cluster.test.now - startMs >= 5_000);
+        });
+
+      it('does not count a return to the share as a commit', () => {
         cluster.delete('load');
         cluster.create('load');
-        member.leave();
-        cluster.write('load', 14);
-        const late = join(cluster, 'late');
-        late.commit(0);
-        while (cluster.usage.throttledTopics?.length === 0) cluster.write('load', 0.01, 50_000);
-        late.commit(Math.floor(getEndOffset() / 4));
+        cluster.create('table', { 'retention.ms': '-1' });
+        cluster.write('table', 2);
+        while (cluster.usage.throttledTopics?.length === 0) cluster.write('load', 0.1);
+        cluster.test.advance(70_000);
+        cluster.write('load', 0.01, 20_000);
+        cluster.delete('table');
         cluster.test.advance(200);
         const startMs = cluster.test.now;
-        cluster.write('load', 1.3, 100_000);
-        assert.ok(cluster.test.now - startMs < 1_000);
-        cluster.write('load', 0.8, 100_000);
-        assert.ok(cluster.test.now - startMs >= 5_000);
+        assert.match(cluster.write('load', 32, 20_000) ?? '', /group archive/);
+        assert.ok(cluster.test.now - startMs < 25_000, `${cluster.test.now - startMs}`);
+      });
+
+      it('is reported as rejected after 90 s, also if no write has arrived since', () => {
+        cluster.test.advance(91_000);
+        assert.match(cluster.usage.throttledTopics?.[0]?.rejectionReason ?? '', /group archive/);
       });
 
       it('is rejected after 90 s without a commit, and the other topics of a request succeed', () => {

@@ -3,18 +3,18 @@
  * stuck. Each such topic has a credit of bytes that it accepts without a delay, from any connection.
  */
 import type { ThrottledTopic } from '../../base/kafka/limitStatus.ts';
-import type { LargeBacklog, LimitUsage } from './measureBacklogs.ts';
+import type { Backlog, LimitUsage } from './measureBacklogs.ts';
 
 interface TopicState {
-  backlog: LargeBacklog;
-  /** False if the backlog has returned to its share, and is only retained for the report. */
+  backlog: Backlog;
+  /** False if the backlog has returned to its share. It may exceed the share again before a commit. */
   isLarge: boolean;
   /** Negative after writes that were accepted at the end of their delay. */
   creditBytes: number;
   /** The first delayed write since the group's last commit. */
   waitStartMs: number | undefined;
   delayedAtMs: number;
-  rejectionReason: string | undefined;
+  isRejected: boolean;
 }
 
 /** Java's five requests in flight then stay within its request timeout of 30 s. */
@@ -26,14 +26,15 @@ const maxDelayMs = 5_000;
 export const nearCeilingRatio = 19 / 16;
 /** The same for topics without a grace, if a group may need the rest to flush its own output. */
 const ownOutputRatio = 17 / 16;
+/** The grace of other groups' topics ends here, because their writers may have yet to flush. */
+const otherGroupsRatio = 18 / 16;
 /** Writers get this part of what a commit frees, so that their buffered messages do not expire. */
 const creditRatio = 1 / 2;
 /**
- * Kafka Streams commits every 30 s. A group that is later may be waiting for its own writes to a slowed
- * topic, because it flushes them before a commit. If its commit were not due yet, it would fill any new
- * room before the flush.
+ * Kafka Streams commits every 30 s, after a short flush. A group that is later may be waiting for its own
+ * writes to a slowed topic. If its commit were not due yet, it would fill any new room before the flush.
  */
-const overdueMs = 35_000;
+const overdueMs = 32_000;
 /** The size of such a flush, as a fraction of the limit. Its possible targets get this room as a grace. */
 const flushRatio = 1 / 4;
 /** The time for that flush, before the group's next topic gets its grace. */
@@ -44,14 +45,16 @@ const stuckMs = 90_000;
 const reportMs = 10_000;
 
 export class BacklogThrottle {
+  readonly #describe: (backlog: Backlog) => string;
   readonly #topics = new Map<string, TopicState>();
   /** The topics that have a grace. */
   readonly #graceIds = new Set<string>();
-  /** The first of its own topics that each overdue group has a grace for. */
-  readonly #flushedTopics = new Map<string | undefined, string>();
-  /** The time at which the grace of such a topic has last led to a commit, by topic ID. */
-  readonly #flushedAtMs = new Map<string, number>();
   #isNearCeiling = false;
+
+  /** @param describe returns the reason for a rejection */
+  constructor(describe: (backlog: Backlog) => string) {
+    this.#describe = describe;
+  }
 
   get isActive(): boolean {
     return this.#topics.size > 0;
@@ -63,62 +66,46 @@ export class BacklogThrottle {
   }
 
   /** Applies a new measurement. */
-  update(measured: readonly LargeBacklog[], usage: LimitUsage, now: number): void {
-    const backlogs = measured.flatMap((backlog) => this.#adjustShare(backlog, now));
-    const large = new Map(backlogs.map((backlog) => [backlog.topic.id, backlog]));
-    this.#restartWaits(large, now);
+  update(measured: readonly Backlog[], usage: LimitUsage, now: number): void {
+    const backlogs = new Map(measured.map((backlog) => [backlog.topic.id, backlog]));
+    this.#restartWaits(backlogs);
     for (const [topicId, state] of this.#topics) {
-      if (large.has(topicId)) continue;
-      if (now >= state.delayedAtMs + reportMs) this.#topics.delete(topicId);
-      else this.#topics.set(topicId, { ...createState(state.backlog, state.delayedAtMs), isLarge: false });
+      updateState(state, backlogs.get(topicId));
+      if (!state.isLarge && now >= state.delayedAtMs + reportMs) this.#topics.delete(topicId);
     }
-    for (const backlog of backlogs) {
-      const state = this.#topics.get(backlog.topic.id);
-      if (state?.isLarge) updateState(state, backlog);
-      else this.#topics.set(backlog.topic.id, createState(backlog, state?.delayedAtMs));
+    for (const [topicId, backlog] of backlogs) {
+      if (exceedsShare(backlog) && !this.#topics.has(topicId))
+        this.#topics.set(topicId, createState(backlog));
     }
-    this.#updateGrace(backlogs, usage, now);
-  }
-
-  /**
-   * A topic whose grace has recently led to a commit is its group's own output. It gets all room, because the
-   * group reads no input while it waits.
-   */
-  #adjustShare(backlog: LargeBacklog, now: number): readonly LargeBacklog[] {
-    if (now >= (this.#flushedAtMs.get(backlog.topic.id) ?? Number.NEGATIVE_INFINITY) + stuckMs)
-      return [backlog];
-    return backlog.sizeBytes > backlog.roomBytes ? [{ ...backlog, shareBytes: backlog.roomBytes }] : [];
+    this.#updateGrace(usage, now);
   }
 
   /** A group that commits one of its large backlogs is not stuck, and may read the others later. */
-  #restartWaits(large: ReadonlyMap<string, LargeBacklog>, now: number): void {
+  #restartWaits(backlogs: ReadonlyMap<string, Backlog>): void {
     const activeGroupIds = new Set<string | undefined>();
     for (const [topicId, state] of this.#topics) {
-      if (state.isLarge && hasCommitted(state, large.get(topicId))) activeGroupIds.add(state.backlog.groupId);
-    }
-    for (const [groupId, topicId] of this.#flushedTopics) {
-      if (activeGroupIds.has(groupId)) this.#flushedAtMs.set(topicId, now);
+      if (hasCommitted(state, backlogs.get(topicId))) activeGroupIds.add(state.backlog.groupId);
     }
     for (const state of this.#topics.values()) {
       if (activeGroupIds.has(state.backlog.groupId)) state.waitStartMs = undefined;
     }
   }
 
-  #updateGrace(backlogs: readonly LargeBacklog[], { limitBytes, usedBytes }: LimitUsage, now: number): void {
+  #updateGrace({ limitBytes, usedBytes }: LimitUsage, now: number): void {
+    const backlogs = Array.from(this.#topics.values(), ({ backlog }) => backlog);
     const flushBytes = limitBytes * flushRatio;
     const maxRatio = backlogs.some(({ hasOtherInput }) => hasOtherInput) ? ownOutputRatio : nearCeilingRatio;
     this.#isNearCeiling = usedBytes > limitBytes * maxRatio;
     this.#graceIds.clear();
-    this.#flushedTopics.clear();
     if (usedBytes > limitBytes * nearCeilingRatio) return;
     for (const { backlog, waitStartMs = now } of this.#topics.values()) {
       if (now < waitStartMs + overdueMs || now >= waitStartMs + stuckMs) continue;
-      const own = listOwnOutputs(backlog, backlogs, now - waitStartMs - overdueMs);
-      if (own[0] !== undefined) this.#flushedTopics.set(backlog.groupId, own[0].topic.id);
-      for (const { topic, sizeBytes, shareBytes } of own)
-        if (sizeBytes < shareBytes + flushBytes) this.#graceIds.add(topic.id);
+      const outputs = listPossibleOutputs(backlog, backlogs, now - waitStartMs - overdueMs);
+      for (const { topic, sizeBytes, shareBytes, isRepartition } of outputs)
+        if (isRepartition || sizeBytes < shareBytes + flushBytes) this.#graceIds.add(topic.id);
+      if (this.#isNearCeiling || usedBytes > limitBytes * otherGroupsRatio) continue;
       // The backlog of another group shrinks without this commit, so it needs less room.
-      for (const { topic, sizeBytes, groupId } of this.#isNearCeiling ? [] : backlogs)
+      for (const { topic, sizeBytes, groupId } of backlogs)
         if (groupId !== backlog.groupId && sizeBytes < flushBytes) this.#graceIds.add(topic.id);
     }
   }
@@ -135,8 +122,9 @@ export class BacklogThrottle {
 
   /** Returns true if the topic's writes must be rejected until its group commits. */
   isStuck(topicId: string, now: number): boolean {
-    const { rejectionReason, waitStartMs = now } = this.#topics.get(topicId) ?? {};
-    return rejectionReason !== undefined || now >= waitStartMs + stuckMs;
+    const state = this.#topics.get(topicId);
+    if (!state?.isLarge) return false;
+    return state.isRejected || now >= (state.waitStartMs ?? now) + stuckMs;
   }
 
   recordWrite(topicId: string, bytes: number): void {
@@ -145,69 +133,77 @@ export class BacklogThrottle {
   }
 
   /** Rejects the writes to a large backlog until its group commits, and returns the reason. */
-  reject(topicId: string, describe: (backlog: LargeBacklog) => string): string {
+  reject(topicId: string): string {
     const state = this.#topics.get(topicId) as TopicState;
-    state.rejectionReason = describe(state.backlog);
-    return state.rejectionReason;
+    state.isRejected = true;
+    return this.#describe(state.backlog);
   }
 
   remove(topicId: string): void {
     this.#topics.delete(topicId);
-    this.#flushedAtMs.delete(topicId);
   }
 
   list(now: number): readonly ThrottledTopic[] {
-    const isReported = ({ waitStartMs, rejectionReason, delayedAtMs }: TopicState): boolean =>
-      waitStartMs !== undefined || rejectionReason !== undefined || now < delayedAtMs + reportMs;
-    return [...this.#topics.values()]
-      .filter(isReported)
-      .map(({ backlog: { topic, groupId }, rejectionReason }) => ({
-        name: topic.name,
-        groupId,
-        rejectionReason,
-      }));
+    const isReported = ({ waitStartMs, isRejected, delayedAtMs }: TopicState): boolean =>
+      waitStartMs !== undefined || isRejected || now < delayedAtMs + reportMs;
+    return [...this.#topics.values()].filter(isReported).map(({ backlog }) => ({
+      name: backlog.topic.name,
+      groupId: backlog.groupId,
+      rejectionReason: this.isStuck(backlog.topic.id, now) ? this.#describe(backlog) : undefined,
+    }));
   }
 }
 
-function createState(backlog: LargeBacklog, delayedAtMs = Number.NEGATIVE_INFINITY): TopicState {
+function exceedsShare({ sizeBytes, shareBytes }: Backlog): boolean {
+  return sizeBytes > shareBytes;
+}
+
+function createState(backlog: Backlog): TopicState {
   return {
     backlog,
     isLarge: true,
     creditBytes: 0,
     waitStartMs: undefined,
-    delayedAtMs,
-    rejectionReason: undefined,
+    delayedAtMs: Number.NEGATIVE_INFINITY,
+    isRejected: false,
   };
 }
 
-/** @param next undefined if the backlog has returned to its share */
-function hasCommitted({ backlog }: TopicState, next: LargeBacklog | undefined): boolean {
-  return next === undefined || (next.positionKey !== undefined && next.positionKey !== backlog.positionKey);
+/** @param next undefined if the backlog has become too small to be measured */
+function hasCommitted({ backlog, isLarge }: TopicState, next: Backlog | undefined): boolean {
+  if (next === undefined) return isLarge;
+  return next.positionKey !== undefined && next.positionKey !== backlog.positionKey;
 }
 
-function updateState(state: TopicState, backlog: LargeBacklog): void {
+function updateState(state: TopicState, next: Backlog | undefined): void {
   const previous = state.backlog;
-  const isCommit = hasCommitted(state, backlog);
-  state.backlog = { ...backlog, positionKey: backlog.positionKey ?? previous.positionKey };
-  if (!isCommit) return;
-  const freedBytes = Math.max(0, previous.sizeBytes - backlog.sizeBytes);
-  state.creditBytes = Math.min(state.creditBytes, 0) + freedBytes * creditRatio;
-  state.rejectionReason = undefined;
+  // Writes within the share cause no debt.
+  if (!state.isLarge) state.creditBytes = Math.max(0, state.creditBytes);
+  if (hasCommitted(state, next)) {
+    const freedBytes = Math.max(0, previous.sizeBytes - (next?.sizeBytes ?? 0));
+    state.creditBytes = Math.min(state.creditBytes, 0) + freedBytes * creditRatio;
+    state.isRejected = false;
+  }
+  state.isLarge = next !== undefined && exceedsShare(next);
+  if (next !== undefined) state.backlog = { ...next, positionKey: next.positionKey ?? previous.positionKey };
 }
 
 /**
- * Returns the topics that an overdue group may both read and write, such as a repartition topic. No request
- * reveals them. The smallest is first, because a larger one is usually the input, whose writer would take
- * all room.
+ * Returns the topics that an overdue group may both read and write. No request reveals them, so its repartition
+ * topics are first. The others follow by size, because a larger one is usually the input, whose writer would
+ * take all room.
  */
-function listOwnOutputs(
-  { groupId, hasOtherInput }: LargeBacklog,
-  backlogs: readonly LargeBacklog[],
+function listPossibleOutputs(
+  { groupId, hasOtherInput }: Backlog,
+  backlogs: readonly Backlog[],
   lateMs: number,
-): readonly LargeBacklog[] {
-  if (!hasOtherInput) return [];
-  return backlogs
-    .filter((backlog) => backlog.groupId === groupId)
-    .sort((left, right) => left.sizeBytes - right.sizeBytes)
-    .slice(0, 1 + Math.floor(lateMs / flushMs));
+): readonly Backlog[] {
+  const own = backlogs.filter((backlog) => backlog.groupId === groupId);
+  const repartitions = own.filter(({ isRepartition }) => isRepartition);
+  if (!hasOtherInput) return repartitions;
+  const otherCount = Math.floor(lateMs / flushMs) + (repartitions.length === 0 ? 1 : 0);
+  const others = own
+    .filter(({ isRepartition }) => !isRepartition)
+    .sort((left, right) => left.sizeBytes - right.sizeBytes);
+  return [...repartitions, ...others.slice(0, otherCount)];
 }

@@ -6,7 +6,7 @@ import { isInternalTopic } from './internalTopics.ts';
 import { sumSizeBytes } from './log/cleanableRange.ts';
 import { hasUnlimitedRetention, type LogConfig } from './log/logConfig.ts';
 import type { AppendOrigin, AppendRejection } from './log/validateRecords.ts';
-import type { LargeBacklog } from './measureBacklogs.ts';
+import type { Backlog } from './measureBacklogs.ts';
 import type { Partition } from './replica/partition.ts';
 import type { MeasuredTopic } from './storedTopics.ts';
 
@@ -54,7 +54,7 @@ export function describeFullCluster(
 export function describeLargeBacklog(
   place: 'memory' | 'disk',
   limitBytes: number,
-  { topic: { name }, groupId }: LargeBacklog,
+  { topic: { name }, groupId }: Backlog,
 ): string {
   return [
     `The backlog of ${name} has used up its share of the ${place} limit of ${Math.floor(limitBytes / 2 ** 20)} MiB.`,

@@ -4,20 +4,20 @@ import { measureSuffix } from './log/measureSegment.ts';
 import type { Partition } from './replica/partition.ts';
 import type { MeasuredTopic } from './storedTopics.ts';
 
-/** A backlog that exceeds its share of the limit. */
-export interface LargeBacklog {
+/** The messages of a topic that a running group has yet to commit. */
+export interface Backlog {
   readonly topic: MeasuredTopic;
   /** The group that is furthest behind. Undefined while a coordinator is unavailable. */
   readonly groupId: string | undefined;
   readonly sizeBytes: number;
   readonly shareBytes: number;
-  /** The size at which the cluster would reach its limit. */
-  readonly roomBytes: number;
   /**
    * Changes with each commit of the slowest group, also with a first one that equals its fetch offset.
    * Undefined while a coordinator or a leader is unavailable.
    */
   readonly positionKey: string | undefined;
+  /** True if Kafka Streams both writes and reads the topic. Its group ID is the application ID. */
+  readonly isRepartition: boolean;
   /** True if the group also has a backlog in another topic, so this one may be its own output. */
   readonly hasOtherInput: boolean;
 }
@@ -27,7 +27,8 @@ export interface Backlogs {
   readonly totalBytes: number;
   /** The part of that size that is committed but has unlimited retention, by topic ID. */
   readonly retainedBytes: ReadonlyMap<string, number>;
-  readonly large: readonly LargeBacklog[];
+  /** Omits the backlogs that are too small to exceed any share. */
+  readonly backlogs: readonly Backlog[];
 }
 
 export interface LimitUsage {
@@ -54,7 +55,7 @@ export function measureBacklogs(
     totalBytes += topic.isTrimmable ? sizeBytes : topic.sizeBytes;
   }
   const deletableBytes = topics.reduce((sum, topic) => sum + measureDeletableBytes(topic, sizesBytes, 0), 0);
-  const large: LargeBacklog[] = [];
+  const backlogs: Backlog[] = [];
   for (const topic of topics) {
     const sizeBytes = sizesBytes.get(topic.id) ?? 0;
     if (sizeBytes <= limitBytes * minShareRatio) continue;
@@ -64,18 +65,20 @@ export function measureBacklogs(
       (sum, other) => sum + measureDeletableBytes(other, sizesBytes, topic.sizeBytes),
       limitBytes - usedBytes + topic.sizeBytes - (retainedBytes.get(topic.id) ?? 0),
     );
-    // A backlog can equal the room that it leaves: half of the limit for one, or a third each for two.
-    const shareBytes = Math.min(sharedBytes / 2, roomBytes);
-    if (sizeBytes <= shareBytes || getMaxRetainedBytes(topic) <= roomBytes) continue;
+    if (getMaxRetainedBytes(topic) <= roomBytes) continue;
     const groupId = findLaggingGroup(topic, positions)?.groupId;
+    const isRepartition = topic.name.startsWith(`${groupId}-`) && topic.name.endsWith('-repartition');
+    // A backlog can equal the room that it leaves: half of the limit for one, or a third each for two.
+    // A repartition topic gets all room, because its group reads no input while it waits.
+    const shareBytes = isRepartition ? roomBytes : Math.min(sharedBytes / 2, roomBytes);
     const isKnown = groupId !== undefined && !topic.hasOfflineRecords;
     const positionKey = isKnown
       ? topic.leaders.map((leader) => toKey(positions.get(leader))).join()
       : undefined;
     const hasOtherInput = topics.some((other) => other !== topic && isBehind(groupId, other, positions));
-    large.push({ topic, groupId, sizeBytes, shareBytes, roomBytes, positionKey, hasOtherInput });
+    backlogs.push({ topic, groupId, sizeBytes, shareBytes, positionKey, isRepartition, hasOtherInput });
   }
-  return { totalBytes, retainedBytes, large };
+  return { totalBytes, retainedBytes, backlogs };
 }
 
 function toKey(position: GroupPosition | undefined): string {

@@ -76,13 +76,15 @@ export class MemoryLimit {
   readonly #options: MemoryLimitOptions;
   readonly #evictor: Evictor;
   readonly #arrivals = new ArrivalOrder();
-  readonly #throttle = new BacklogThrottle();
+  readonly #throttle = new BacklogThrottle((backlog) =>
+    describeLargeBacklog(this.#place, this.#limitBytes, backlog),
+  );
   readonly #growthLimit: GrowthLimit | undefined;
   readonly #tombstoneReserve = new TombstoneReserve();
   /** True if the last eviction could have freed more. A later write continues it, and none is rejected. */
   #isEvictionPaused = false;
   #obstacles: Obstacles = {};
-  #backlogs: Backlogs = { totalBytes: 0, retainedBytes: new Map(), large: [] };
+  #backlogs: Backlogs = { totalBytes: 0, retainedBytes: new Map(), backlogs: [] };
   #measuredAtMs = Number.NEGATIVE_INFINITY;
   #bytesSinceMeasurement = 0;
   /** The topics that have needed room since the last eviction. */
@@ -223,12 +225,12 @@ export class MemoryLimit {
     )
       this.#measure(now);
     // These checks are first, so that a write which they reject evicts nothing from another topic.
-    if (this.#throttle.isStuck(topicId, now)) return this.#rejectBacklog(topicId);
+    if (this.#throttle.isStuck(topicId, now)) return this.#throttle.reject(topicId);
     const growthReason = this.#growthLimit?.admit(leader, bytes, now);
     if (growthReason !== undefined) return growthReason;
     if (this.#needsEviction(bytes)) this.#makeRoom(write, now);
     const isFull = this.#exceedsLimit(write) && !this.#isEvictionPaused;
-    if (isFull && this.#throttle.isLarge(topicId)) return this.#rejectBacklog(topicId);
+    if (isFull && this.#throttle.isLarge(topicId)) return this.#throttle.reject(topicId);
     this.#recordClientWrite(write, isFull);
     return isFull ? this.#describeFullCluster() : undefined;
   }
@@ -239,12 +241,6 @@ export class MemoryLimit {
     const reserveBytes = this.#limitBytes * coordinatorReserveRatio;
     const isFull = this.#exceedsLimit(write, reserveBytes) && !this.#isEvictionPaused;
     return isFull ? this.#describeFullCluster() : undefined;
-  }
-
-  #rejectBacklog(topicId: string): string {
-    return this.#throttle.reject(topicId, (backlog) =>
-      describeLargeBacklog(this.#place, this.#limitBytes, backlog),
-    );
   }
 
   /** Called by each broker that has removed its replicas of a deleted topic. */
@@ -366,7 +362,7 @@ export class MemoryLimit {
     this.#backlogs = measureBacklogs(topics, positions, usage);
     this.#measuredAtMs = now;
     this.#bytesSinceMeasurement = 0;
-    this.#throttle.update(this.#backlogs.large, usage, now);
+    this.#throttle.update(this.#backlogs.backlogs, usage, now);
     return { topics, positions };
   }
 

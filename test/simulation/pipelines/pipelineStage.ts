@@ -41,7 +41,7 @@ interface Position {
 }
 
 /** As in Kafka Streams, it has unlimited retention, and its reader deletes what it has committed. */
-export const repartitionTopic = 'repartition';
+export const repartitionTopic = 'streams-by-key-repartition';
 const partitions = Array.from({ length: partitionCount }, (_, index) => index);
 
 export class PipelineStage {

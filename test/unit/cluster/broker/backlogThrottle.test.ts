@@ -1,0 +1,73 @@
+/** Tests which slowed topics get room while a group is late with its commit. */
+import assert from 'node:assert/strict';
+import { BacklogThrottle } from '../../../../src/cluster/broker/backlogThrottle.ts';
+import type { Backlog } from '../../../../src/cluster/broker/measureBacklogs.ts';
+import type { MeasuredTopic } from '../../../../src/cluster/broker/storedTopics.ts';
+
+describe('the grace of a late group', () => {
+  const limitBytes = 1_000;
+  let throttle: BacklogThrottle;
+  let sizesBytes: Record<string, number>;
+  let usedBytes: number;
+  let now: number;
+
+  /** Measures after the given time, and returns the topics that accept a write immediately. */
+  function listWritableAfter(seconds: number): string[] {
+    now += seconds * 1_000;
+    const backlogs = Object.entries(sizesBytes).map(
+      ([name, sizeBytes]): Backlog => ({
+        topic: { id: name, name } as MeasuredTopic,
+        groupId: name === 'downstream' ? 'other' : 'app',
+        sizeBytes,
+        shareBytes: name === 'downstream' ? 100 : 250,
+        positionKey: name === 'downstream' ? String(now) : '0',
+        isRepartition: name === 'repartition',
+        hasOtherInput: 'repartition' in sizesBytes || 'retries' in sizesBytes,
+      }),
+    );
+    throttle.update(backlogs, { limitBytes, usedBytes }, now);
+    return Object.keys(sizesBytes).filter((name) => throttle.getDelayMs(name, now) === 0);
+  }
+
+  function start(initialSizesBytes: Record<string, number>): void {
+    sizesBytes = initialSizesBytes;
+    assert.deepEqual(listWritableAfter(0), []);
+  }
+
+  beforeEach(() => {
+    throttle = new BacklogThrottle(() => 'stuck');
+    usedBytes = limitBytes;
+    now = 0;
+  });
+
+  it('starts after the commit interval with its smallest backlog, and extends to the next one', () => {
+    start({ input: 400, retries: 300 });
+    assert.deepEqual(listWritableAfter(30), []);
+    assert.deepEqual(listWritableAfter(3), ['retries']);
+    assert.deepEqual(listWritableAfter(10), ['input', 'retries']);
+  });
+
+  it('ends after a quarter of the limit', () => {
+    start({ input: 600, retries: 499 });
+    assert.deepEqual(listWritableAfter(33), ['retries']);
+    sizesBytes.retries = 500;
+    assert.deepEqual(listWritableAfter(1), []);
+  });
+
+  it('starts with a repartition topic of any size, and ends below the ceiling', () => {
+    start({ input: 300, repartition: 600 });
+    usedBytes = 1_180;
+    assert.deepEqual(listWritableAfter(33), ['repartition']);
+    usedBytes = 1_190;
+    assert.deepEqual(listWritableAfter(1), []);
+  });
+
+  it("includes another group's small backlog, but leaves room for the flush of its writer", () => {
+    start({ input: 700, downstream: 200 });
+    assert.deepEqual(listWritableAfter(30), []);
+    usedBytes = 1_120;
+    assert.deepEqual(listWritableAfter(3), ['downstream']);
+    usedBytes = 1_130;
+    assert.deepEqual(listWritableAfter(1), []);
+  });
+});
