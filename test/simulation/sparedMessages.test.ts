@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { consumerGroupHeartbeatApi } from '../../src/formats/protocol/messages/consumerGroupHeartbeat.ts';
+import { deleteGroupsApi } from '../../src/formats/protocol/messages/deleteGroups.ts';
 import { fetchApi } from '../../src/formats/protocol/messages/fetch.ts';
 import { findCoordinatorApi } from '../../src/formats/protocol/messages/findCoordinator.ts';
 import { joinGroupApi } from '../../src/formats/protocol/messages/joinGroup.ts';
@@ -194,6 +195,8 @@ for (const place of ['in memory', 'on disk'] as const) {
       assert.deepEqual(cluster.usage.trimmedTopics?.[0]?.losses, [
         { groupId: 'early', count: getStartOffset() - 3 },
       ]);
+      cluster.test.request(early.coordinator, deleteGroupsApi, { groupsNames: ['early'] });
+      assert.deepEqual(cluster.usage.trimmedTopics?.[0]?.losses, []);
     });
 
     for (const offset of [2, 4])

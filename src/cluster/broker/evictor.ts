@@ -64,6 +64,14 @@ export class Evictor {
     return true;
   }
 
+  /** A new group with the ID of a deleted one has lost nothing. */
+  removeLosses(groupId: string): void {
+    for (const [id, topic] of this.trimmedTopicsById) {
+      const losses = topic.losses?.filter((loss) => loss.groupId !== groupId) ?? [];
+      this.trimmedTopicsById.set(id, { ...topic, losses });
+    }
+  }
+
   #evict(
     { leader, endOffset }: EvictionCandidate,
     cause: TrimmedTopic['cause'],

@@ -243,6 +243,10 @@ export class MemoryLimit {
     return isFull ? this.#describeFullCluster() : undefined;
   }
 
+  groupRemoved(groupId: string): void {
+    this.#evictor.removeLosses(groupId);
+  }
+
   /** Called by each broker that has removed its replicas of a deleted topic. */
   topicRemoved(topic: TopicImage): void {
     const { topics } = this.#options;

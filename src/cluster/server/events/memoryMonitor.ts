@@ -81,11 +81,16 @@ function isUnchanged(usage: MemoryUsage, lastReported: MemoryUsage): boolean {
   return (
     usage.refusing === lastReported.refusing &&
     isDeepStrictEqual(usage.throttledTopics, lastReported.throttledTopics) &&
-    usage.trimmedTopics?.length === lastReported.trimmedTopics?.length &&
+    isDeepStrictEqual(countLosses(usage), countLosses(lastReported)) &&
     (usage.lowFreeBytes === undefined) === (lastReported.lowFreeBytes === undefined) &&
     Math.abs(usage.heldBytes - lastReported.heldBytes) < mebibyte &&
     Math.abs(usage.droppedBytes - lastReported.droppedBytes) < mebibyte
   );
+}
+
+/** Returns the number of groups with lost messages for each trimmed topic. */
+function countLosses({ trimmedTopics = [] }: MemoryUsage): readonly number[] {
+  return trimmedTopics.map(({ losses = [] }) => losses.length);
 }
 
 function toMebibytes(bytes: number): number {

@@ -59,6 +59,7 @@ class CoordinatorNode {
       purgatory: this.purgatory,
       observer: {},
       hold: new ClientHold(new Timers(0), () => {}),
+      memoryLimit: { groupRemoved: () => {} },
       messageReset: new MessageReset(),
       autoTopics: { createWithSettings: () => new Map() },
     };
