@@ -51,9 +51,11 @@ export function decodeText(bytes: Uint8Array, fallback: TextEncoding = 'utf8'): 
 /**
  * In Shift JIS, GBK and Big5, the second byte of a character can be a backslash or a backtick, which would
  * move the end of a string literal. It is replaced too, if all other bytes above ASCII also form pairs.
+ * The accented last letter of a Latin word, as in `café`, starts no such pair.
  */
 function retainAscii(latin1: string): string {
-  const paired = latin1.replace(/[\x81-\xfe]([@-\xfe])/g, (_, second: string) =>
+  const pair = /(?!(?<=[A-Za-z])[\xdf-\xfe][\\`])[\x81-\xfe]([@-\xfe])/g;
+  const paired = latin1.replace(pair, (_, second: string) =>
     /[\\`\x80-\xfe]/.test(second) ? '\uFFFD\uFFFD' : `\uFFFD${second}`,
   );
   return /[\x80-\xff]/.test(paired) ? latin1.replace(/[\x80-\xff]/g, '\uFFFD') : paired;

@@ -67,6 +67,9 @@ describe('decodeText', () => {
       ['big5', '"成功"', '"????"'],
       ['cp949', '"\\"주문\\""', '"\\"????\\""'],
       ['latin1', '"à \\"café\\""', '"? \\"caf?\\""'],
+      ['latin1', '"\\"Menü\\""', '"\\"Men?\\""'],
+      ['latin1', '`généré`', '`g?n?r?`'],
+      ['shiftjis', '"user表"', '"user??"'],
     ] as const)
       assert.equal(decodeText(iconv.encode(text, encoding))?.text.replaceAll('\uFFFD', '?'), expected);
   });
