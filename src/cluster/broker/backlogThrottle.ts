@@ -189,9 +189,9 @@ function updateState(state: TopicState, next: Backlog | undefined): void {
 }
 
 /**
- * Returns the topics that an overdue group may both read and write. No request reveals them, so its repartition
- * topics are first. The others follow by size, because a larger one is usually the input, whose writer would
- * take all room.
+ * Returns the topics that an overdue group may both read and write. No request reveals them, so its
+ * repartition topics are first. The others follow by size, because a larger one is usually the input, whose
+ * writer would take all room.
  */
 function listPossibleOutputs(
   { groupId, hasOtherInput }: Backlog,

@@ -27,7 +27,7 @@ const maxKeyLength = 1_000;
 const secretKey = new RegExp(`${credentialWord}$`, 'i');
 /** The key of a name can end like that of a secret, as in `topics.refresh-token` or `card-authorization`. */
 const nameKey =
-  /topic|group|destination|(?:(?:reset|forg[eo]t|change|update).?password|authorization|signature|jwt)$/i;
+  /topic|group|destination|(?:(?:reset|forg[eo]t|change|update).?password|[a-z][-_]?(?:authorization|signature))$/i;
 const loginKey = /sasl|ssl[._]|jaas|user.info/i;
 const secretValue = /:\/\/[^\s/@:]*:[^\s/@]+@|password\s*=|^\{cipher\}|^ENC\(|PRIVATE KEY/i;
 

@@ -137,7 +137,6 @@ const cases: readonly (readonly [title: string, files: Files, expected: string |
     'kafka.forgot-password',
     'app.kafka.payment-authorization',
     'app.events.contractSignature',
-    'channels.revoked-jwt',
   ].map((key) => [`the topic in ${key}`, { [yml]: `a.b: #{${key}}\n${key}: x` }, 'known x'] as const),
   ['the login of a topic', { [yml]: 'a.b: #{topic.sasl.password}\ntopic.sasl.password: x' }, 'unknown'],
   ['a Quarkus profile', { [properties]: '%dev.a.b=x\na.b=y\n%test.a.b=z' }, 'known x'],
