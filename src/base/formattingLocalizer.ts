@@ -1,8 +1,8 @@
 /** A localizer that also formats numbers and times. */
 
 import { englishLocalizer, type Localizer } from './localizer.ts';
-import { getZoneName, processZones, type UserZones } from './time/pageTimeZone.ts';
 import { toDateTimeText, toTimeText } from './time/timeText.ts';
+import { getZoneName, processZones, type UserZones } from './time/timeZone.ts';
 
 export interface FormattingLocalizer extends Localizer, UserZones {
   /** A language tag such as `ko`. */

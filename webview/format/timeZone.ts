@@ -1,8 +1,8 @@
 /** The time zone of the dashboard: local time or UTC. One setting selects it for all views. */
 
-import type { Zone } from '../../src/base/time/pageTimeZone.ts';
 import { splitTime, type TimeParts } from '../../src/base/time/timeParts.ts';
 import { toDateText } from '../../src/base/time/timeText.ts';
+import type { Zone } from '../../src/base/time/timeZone.ts';
 import { pageLifetime } from '../page/lifetime.ts';
 
 export const isUtc = pageLifetime.signal(false);

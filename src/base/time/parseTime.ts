@@ -1,7 +1,6 @@
 /** The parser for every time that a user writes: in fields, options, filters and files. */
 
 import { parseDuration } from './duration.ts';
-import type { Zone } from './pageTimeZone.ts';
 import {
   expandCompactTime,
   findTimeProblem,
@@ -10,6 +9,7 @@ import {
   normalizePastedTime,
 } from './pastedTime.ts';
 import { splitTime } from './timeParts.ts';
+import type { Zone } from './timeZone.ts';
 
 export interface TimeOptions {
   /** The zone of a text that has none. `required` rejects such a text. */

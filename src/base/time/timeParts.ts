@@ -1,5 +1,5 @@
 /** Splits a timestamp into calendar fields. */
-import type { Zone } from './pageTimeZone.ts';
+import type { Zone } from './timeZone.ts';
 
 export interface TimeParts {
   readonly year: number;

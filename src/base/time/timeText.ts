@@ -1,7 +1,7 @@
 /** Formats timestamps for people. All languages share the formats, so they need no slow `Intl` object. */
 
-import type { Zone } from './pageTimeZone.ts';
 import { splitTime } from './timeParts.ts';
+import type { Zone } from './timeZone.ts';
 
 /** Formats as `14:02:10`. Use it only where the date is visible nearby. */
 export function toClockText(at: number, zone: Zone): string {

@@ -2,7 +2,7 @@
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import type { UntypedStorage } from '../../base/storedData/stateStorage.ts';
-import type { Zone } from '../../base/time/pageTimeZone.ts';
+import type { Zone } from '../../base/time/timeZone.ts';
 import type { DashboardUpdate, Translations } from '../../views/dashboard/dashboardProtocol.ts';
 import {
   type BrowserUpdate,

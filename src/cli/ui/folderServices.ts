@@ -6,7 +6,7 @@ import type { FolderScanner } from '../../analysis/workspace/workspaceIndex.ts';
 import { every } from '../../base/async/every.ts';
 import { getUserStateFolder } from '../../base/files/userStateFolder.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import { getZoneName } from '../../base/time/pageTimeZone.ts';
+import { getZoneName } from '../../base/time/timeZone.ts';
 import { Activities } from '../../services/clusters/live/activities.ts';
 import { openFindingSource } from '../../services/clusters/live/findingSource.ts';
 import { LiveCluster } from '../../services/clusters/live/liveCluster.ts';

@@ -1,6 +1,6 @@
 /** Runs the dashboard session of one browser tab, for as long as its WebSocket is open. */
 
-import { findTimeZone } from '../../base/time/pageTimeZone.ts';
+import { findTimeZone } from '../../base/time/timeZone.ts';
 import { createDashboardSession } from '../../views/dashboard/createDashboardSession.ts';
 import { DashboardPoller } from '../../views/dashboard/dashboardPoller.ts';
 import { BrowserHost } from './browserHost.ts';

@@ -1,8 +1,8 @@
 /** The time zones of the window. One setting selects UTC for all views. */
 
 import * as vscode from 'vscode';
-import { findTimeZone, getZoneName, type UserZones, type Zone } from '../../base/time/pageTimeZone.ts';
 import { toDateText } from '../../base/time/timeText.ts';
+import { findTimeZone, getZoneName, type UserZones, type Zone } from '../../base/time/timeZone.ts';
 
 /** A single timer until midnight would be late after the computer has slept. */
 const dayCheckIntervalMs = 30_000;

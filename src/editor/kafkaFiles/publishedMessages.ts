@@ -1,7 +1,7 @@
 /** Formats published messages like consumed ones, and locates them for the Messages view. */
 
 import type { Localizer } from '../../base/localizer.ts';
-import type { Zone } from '../../base/time/pageTimeZone.ts';
+import type { Zone } from '../../base/time/timeZone.ts';
 import type { SentOffsets } from '../../client/produce/send/sentOffsets.ts';
 import { plainText } from '../../formats/kafkaFile/formats.ts';
 import { formatRecord } from '../../services/run/formatRecord.ts';

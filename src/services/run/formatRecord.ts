@@ -1,8 +1,8 @@
 /** Formats a consumed record as a few readable lines. */
 
 import type { Localizer } from '../../base/localizer.ts';
-import type { Zone } from '../../base/time/pageTimeZone.ts';
 import { toPreciseText } from '../../base/time/timeText.ts';
+import type { Zone } from '../../base/time/timeZone.ts';
 import type { RecordDecoder } from '../../client/formats/recordDecoder.ts';
 import { type DataFormat, decodeWithFormat, plainText } from '../../formats/kafkaFile/formats.ts';
 import type { KafkaFileProblem } from '../../formats/kafkaFile/syntax.ts';

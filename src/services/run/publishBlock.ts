@@ -6,7 +6,7 @@
 import { basename } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
 import type { Localizer } from '../../base/localizer.ts';
-import type { UserZones } from '../../base/time/pageTimeZone.ts';
+import type { UserZones } from '../../base/time/timeZone.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import { describeOutcomeLines, describeOutcomes } from '../../client/produce/describeOutcomes.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { createFormattingLocalizer } from '../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
-import type { UserZones } from '../../../src/base/time/pageTimeZone.ts';
+import type { UserZones } from '../../../src/base/time/timeZone.ts';
 
 const utcZones: UserZones = { getLocalZone: () => 'process', getShownZone: () => 'utc' };
 

@@ -6,7 +6,7 @@
 
 import type { Localizer } from '../../../base/localizer.ts';
 import { startsLikeUtf16 } from '../../../base/text/decodeText.ts';
-import type { Zone } from '../../../base/time/pageTimeZone.ts';
+import type { Zone } from '../../../base/time/timeZone.ts';
 import { findMessageTable, hasKeyColumn, listUnknownColumns } from '../../../formats/messages/csv/csvRow.ts';
 import { separatorLine, type TableOptions } from '../../../formats/messages/csv/csvTable.ts';
 import { detectCompression } from '../../../formats/messages/formats/detectCompression.ts';

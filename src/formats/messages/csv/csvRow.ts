@@ -3,7 +3,7 @@
  * a formula. An empty cell is null, `""` is an empty string, and binary data is `{"base64":"…"}`.
  */
 
-import type { Zone } from '../../../base/time/pageTimeZone.ts';
+import type { Zone } from '../../../base/time/timeZone.ts';
 import { decodeLosslessText } from '../bytes.ts';
 import { isJson } from '../json/jsonDocument.ts';
 import { jsonChecksum } from '../jsonLines/jsonChecksum.ts';

@@ -3,7 +3,7 @@
  * message fails, and the values of the fields in that condition.
  */
 
-import type { Zone } from '../../../base/time/pageTimeZone.ts';
+import type { Zone } from '../../../base/time/timeZone.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import type { StoredRecord } from '../message.ts';
 import { compileExpression, compileSelector, parseExpression, readsContent } from './expression.ts';

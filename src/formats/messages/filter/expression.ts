@@ -6,7 +6,7 @@
 import { Environment } from '@marcbachmann/cel-js';
 import { RE2JS } from 're2js';
 import { errorMessage } from '../../../base/errors.ts';
-import type { Zone } from '../../../base/time/pageTimeZone.ts';
+import type { Zone } from '../../../base/time/timeZone.ts';
 import type { StoredRecord } from '../message.ts';
 import { translateToCel } from './correction/translateToCel.ts';
 import { type EvaluationFailure, explainEvaluationError, nonBooleanFailure } from './evaluationFailure.ts';

@@ -12,7 +12,7 @@
  *   `value.orders.all(o, o.items.all(…))`.
  */
 
-import type { Zone } from '../../../base/time/pageTimeZone.ts';
+import type { Zone } from '../../../base/time/timeZone.ts';
 import type { StoredTimes } from '../formats/findStoredTimes.ts';
 import { isInexact, unquoteNumbers } from '../json/json.ts';
 import { CorrectableError, WrongTypeError } from './evaluationFailure.ts';

@@ -6,7 +6,7 @@
 
 import { RE2JS } from 're2js';
 import { errorMessage } from '../../../base/errors.ts';
-import type { Zone } from '../../../base/time/pageTimeZone.ts';
+import type { Zone } from '../../../base/time/timeZone.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import { decodeUtf8 } from '../bytes.ts';
 import { type DecodedPayload, decodedText } from '../decoded.ts';

@@ -7,7 +7,7 @@
 
 import { isObject } from '../../../base/json/isObject.ts';
 import { findSimilarName } from '../../../base/text/findSimilarName.ts';
-import type { Zone } from '../../../base/time/pageTimeZone.ts';
+import type { Zone } from '../../../base/time/timeZone.ts';
 import { decodeUtf8, isReadableText } from '../bytes.ts';
 import type { StoredRecord } from '../message.ts';
 import type { FilterWarning } from './evaluationFailure.ts';

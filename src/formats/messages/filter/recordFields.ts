@@ -3,7 +3,7 @@
  * JSON parsing.
  */
 
-import type { Zone } from '../../../base/time/pageTimeZone.ts';
+import type { Zone } from '../../../base/time/timeZone.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import { decodeUtf8 } from '../bytes.ts';
 import { type DecodedPayload, headerText, schemaFields } from '../decoded.ts';

@@ -1,9 +1,9 @@
 /** Implements `timestamp()` of filter expressions with the parser that fields and options use. */
 
 import { englishLocalizer } from '../../../base/localizer.ts';
-import type { Zone } from '../../../base/time/pageTimeZone.ts';
 import { parseExistingDate, parseTime } from '../../../base/time/parseTime.ts';
 import { expandCompactTime, findTimeProblem } from '../../../base/time/pastedTime.ts';
+import type { Zone } from '../../../base/time/timeZone.ts';
 
 const invalidDateMessage = 'timestamp() requires a date such as 2026-11-22 or 2026-11-22 14:05';
 /** The library reads the year 0001 as 2001. Offsets and fractions of a second do not match. */

@@ -3,8 +3,8 @@
  * are parsed. Other keys and values share the memory of the input.
  */
 import { isObject } from '../../../base/json/isObject.ts';
-import type { Zone } from '../../../base/time/pageTimeZone.ts';
 import { parseTime } from '../../../base/time/parseTime.ts';
+import type { Zone } from '../../../base/time/timeZone.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import { isDecodingOfHeader } from '../formats/headers.ts';
 import { findJsonError } from '../json/jsonDocument.ts';

@@ -1,7 +1,7 @@
 /** The note about the UTC time of a timestamp in a file, if it is only a date. */
 import type { Localizer } from '../../../base/localizer.ts';
-import type { Zone } from '../../../base/time/pageTimeZone.ts';
 import { differsFromLocalDate } from '../../../base/time/parseTime.ts';
+import type { Zone } from '../../../base/time/timeZone.ts';
 import type { ParsedMessage } from './readJsonLine.ts';
 
 const dayMs = 86_400_000;

@@ -1,6 +1,6 @@
 /** Validates `@expect` expressions as written, and compiles them after substituting their variables. */
 
-import type { Zone } from '../../../base/time/pageTimeZone.ts';
+import type { Zone } from '../../../base/time/timeZone.ts';
 import {
   createProblem,
   type KafkaFile,

@@ -1,7 +1,7 @@
 /** Counts the messages that match an expectation, and explains a failure. It retains only a few messages. */
 
 import type { Localizer } from '../../../base/localizer.ts';
-import type { Zone } from '../../../base/time/pageTimeZone.ts';
+import type { Zone } from '../../../base/time/timeZone.ts';
 import type { Expectation } from '../../../formats/kafkaFile/expectation.ts';
 import { type ExpressionCondition, formatFieldValue } from '../../../formats/messages/filter/conditions.ts';
 import { describeFilterWarning } from '../../../formats/messages/filter/describeFilterWarning.ts';

@@ -3,7 +3,7 @@
  * not evaluate.
  */
 
-import { processZones, type UserZones } from '../../../base/time/pageTimeZone.ts';
+import { processZones, type UserZones } from '../../../base/time/timeZone.ts';
 import type { EvaluationFailure, FilterWarning } from '../../../formats/messages/filter/evaluationFailure.ts';
 import { findFieldReferences } from '../../../formats/messages/filter/fieldReferences.ts';
 import { compileFilter, type RecordTest } from '../../../formats/messages/filter/filter.ts';

@@ -1,7 +1,7 @@
 /** The custom columns that the user added for a topic, and their cell values. */
 
 import type { UntypedStorage } from '../../../base/storedData/stateStorage.ts';
-import type { UserZones } from '../../../base/time/pageTimeZone.ts';
+import type { UserZones } from '../../../base/time/timeZone.ts';
 import { compileSelector } from '../../../formats/messages/filter/expression.ts';
 import { collectFieldPaths, formatFieldPath } from '../../../formats/messages/filter/fieldPath.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { createFormattingLocalizer } from '../../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { findTimeZone } from '../../../../src/base/time/pageTimeZone.ts';
+import { findTimeZone } from '../../../../src/base/time/timeZone.ts';
 import { createActions } from '../../../../src/views/dashboard/createActions.ts';
 import { eventually } from '../../../conformance/support.ts';
 import { ScriptedHost } from '../../../unit/views/dashboard/host/scriptedHost.ts';

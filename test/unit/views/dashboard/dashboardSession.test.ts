@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { englishFormatter } from '../../../../src/base/formattingLocalizer.ts';
-import { processZones } from '../../../../src/base/time/pageTimeZone.ts';
+import { processZones } from '../../../../src/base/time/timeZone.ts';
 import { getDenialMemory } from '../../../../src/client/connection/denialMemory.ts';
 import { KafkaError, localError } from '../../../../src/client/errors.ts';
 import { errorCodes } from '../../../../src/formats/protocol/errors.ts';

@@ -1,6 +1,6 @@
 /** Compiles a variant of a condition in which `1001` equals `"1001"`, and `true` equals `"true"`. */
 
-import type { Zone } from '../../../../base/time/pageTimeZone.ts';
+import type { Zone } from '../../../../base/time/timeZone.ts';
 import { unquoteNumbers } from '../../json/json.ts';
 import type { ExpressionCondition } from '../conditions.ts';
 import { detectValueType, type FilterWarning } from '../evaluationFailure.ts';

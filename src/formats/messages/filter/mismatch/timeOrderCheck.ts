@@ -1,8 +1,8 @@
 /** Finds the comparisons that order two times as text, although their notations do not sort that way. */
 
-import type { Zone } from '../../../../base/time/pageTimeZone.ts';
 import { parseTime } from '../../../../base/time/parseTime.ts';
 import { expandCompactTime } from '../../../../base/time/pastedTime.ts';
+import type { Zone } from '../../../../base/time/timeZone.ts';
 import type { StoredRecord } from '../../message.ts';
 import type { FilterWarning } from '../evaluationFailure.ts';
 import { compileExpression } from '../expression.ts';

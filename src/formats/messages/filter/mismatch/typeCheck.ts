@@ -3,7 +3,7 @@
  * at the first message with equal types, so a correct filter usually costs one more evaluation in total.
  */
 
-import type { Zone } from '../../../../base/time/pageTimeZone.ts';
+import type { Zone } from '../../../../base/time/timeZone.ts';
 import { decodeUtf8, isReadableText } from '../../bytes.ts';
 import type { StoredRecord } from '../../message.ts';
 import { detectValueType, type FilterWarning, type ValueType } from '../evaluationFailure.ts';

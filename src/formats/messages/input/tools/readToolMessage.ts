@@ -1,6 +1,6 @@
 /** Reads a message of another tool by converting it to Eddy's format. */
 import { isUtf8 } from 'node:buffer';
-import type { Zone } from '../../../../base/time/pageTimeZone.ts';
+import type { Zone } from '../../../../base/time/timeZone.ts';
 import type { RecordSide } from '../../../schema/wire.ts';
 import { isJsonBytes, skipString } from '../../json/jsonScanner.ts';
 import { RawJson } from '../../json/rawJson.ts';

@@ -1,7 +1,7 @@
 /** Runs the scanner with the filter, the time range and the formats of the Messages view. */
 
 import { forEachInSlices } from '../../../../base/async/slices.ts';
-import type { Zone } from '../../../../base/time/pageTimeZone.ts';
+import type { Zone } from '../../../../base/time/timeZone.ts';
 import { createPrefilter } from '../../../../client/search/createPrefilter.ts';
 import { scanRanges } from '../../../../client/search/scanRanges.ts';
 import type { ScanRequest, ScanResult } from '../../../../client/search/scanRequest.ts';

@@ -3,7 +3,7 @@
  * messages in the list.
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { UserZones } from '../../../../base/time/pageTimeZone.ts';
+import type { UserZones } from '../../../../base/time/timeZone.ts';
 import { compileFilter, type MessageFilter } from '../../../../formats/messages/filter/filter.ts';
 import { RecordList, type RecordOrder } from '../../../../formats/messages/recordList.ts';
 import type { DashboardFrame } from '../../viewSession.ts';

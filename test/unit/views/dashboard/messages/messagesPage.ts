@@ -1,6 +1,6 @@
 /** A Messages session on a fake cluster, with the updates that it has posted to its webview. */
 import assert from 'node:assert/strict';
-import { processZones } from '../../../../../src/base/time/pageTimeZone.ts';
+import { processZones } from '../../../../../src/base/time/timeZone.ts';
 import type { AdminService } from '../../../../../src/client/adminService.ts';
 import type { GroupDetail, PartitionOffsets } from '../../../../../src/client/model.ts';
 import type { ClusterControl } from '../../../../../src/services/clusters/embedded/clusterControl.ts';

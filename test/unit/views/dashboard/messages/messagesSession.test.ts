@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
-import { processZones } from '../../../../../src/base/time/pageTimeZone.ts';
+import { processZones } from '../../../../../src/base/time/timeZone.ts';
 import { RecordDecoder } from '../../../../../src/client/formats/recordDecoder.ts';
 import type { Transaction } from '../../../../../src/formats/messages/message.ts';
 import type {

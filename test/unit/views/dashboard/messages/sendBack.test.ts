@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
-import { processZones } from '../../../../../src/base/time/pageTimeZone.ts';
+import { processZones } from '../../../../../src/base/time/timeZone.ts';
 import { localError } from '../../../../../src/client/errors.ts';
 import { SendError } from '../../../../../src/client/produce/send/sendError.ts';
 import type { RecordToSend } from '../../../../../src/formats/messages/message.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { createFormattingLocalizer } from '../../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { findTimeZone, type Zone } from '../../../../src/base/time/pageTimeZone.ts';
+import { findTimeZone, type Zone } from '../../../../src/base/time/timeZone.ts';
 import { parseTime } from '../../../../src/base/time/parseTime.ts';
 import { toDateTimeText } from '../../../../src/base/time/timeText.ts';
 import { compileSelector } from '../../../../src/formats/messages/filter/expression.ts';
