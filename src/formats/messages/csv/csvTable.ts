@@ -256,7 +256,7 @@ function hasOtherSeparator({ cells }: CsvRow): boolean {
 
 function singleColumnError(line: number, headerLine: number): FileSyntaxError {
   const template =
-    'This row has several cells, but the header in line {0} has one. If it is one cell, put it in quotes. If the lines above it are a title, end them with an empty line.';
+    'This row has several cells, but the header in line {0} has one. If it is one cell, put it in quotes. If the lines above it are a title, remove them.';
   return new FileSyntaxError(line, template, headerLine);
 }
 
