@@ -322,6 +322,7 @@ for (const place of ['in memory', 'on disk'] as const) {
         reason = cluster.write('load', 0.01, 200_000);
       }
       assert.match(reason ?? '', /unlimited retention/);
+      assert.equal(reason?.includes('deletes all records'), place === 'in memory');
       assert.ok(cluster.usage.heldBytes > 15 * mebibyte && cluster.usage.heldBytes < 17 * mebibyte);
       assert.equal(cluster.write('other', 16), undefined);
       assert.ok(cluster.test.now - startMs < 5_000);

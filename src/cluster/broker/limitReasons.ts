@@ -43,11 +43,12 @@ export function describeFullCluster(
   if (isOversized) return describeOversizedStore(limitBytes);
   const isUserTopic = largestTopic !== undefined && !isInternalTopic(largestTopic.name);
   const configs = isUserTopic ? largestTopic.configs : undefined;
+  const consequence = place === 'memory' ? ' (outside the editor, that deletes all records)' : '';
   return [
     `The cluster has reached its ${place} limit of ${Math.floor(limitBytes / 2 ** 20)} MiB, and no records can be dropped.`,
     ...(largestTopic === undefined ? [] : describeLargestTopic(largestTopic)),
     ...(laggingGroup === undefined ? [] : [describeLaggingGroup(laggingGroup)]),
-    describeRemedies(configs, 'restart the cluster with a higher limit'),
+    describeRemedies(configs, `restart the cluster with a higher limit${consequence}`),
   ].join(' ');
 }
 
