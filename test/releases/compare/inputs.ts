@@ -38,7 +38,7 @@ export interface InputMessage {
 interface Layout {
   readonly extension: string;
   readonly options?: readonly string[];
-  /** A comma in a line of a table stands for its separator, and `¸` for a comma in a cell. */
+  /** In a table, each comma is replaced with the separator, and each `¸` with a comma inside a cell. */
   readonly isTable?: true;
   toLines(rows: readonly Row[]): readonly string[];
 }
