@@ -178,6 +178,13 @@ function testLongIntegers(): void {
     assert.ok((await readLastValue('users', 'latin1')).endsWith(long));
   });
 
+  it('does the same with the schema that a sample states', async () => {
+    const topic = await fillTopic([{ value: null }]);
+    const stated = { 'value-format': 'avro', 'value-schema': 'users-value' };
+    await mcp.call('publish', { topic, messages: [{ value: { id: long, n: 'x' }, ...stated }] });
+    assert.equal(await readLastValue(topic, 'hex'), userHex);
+  });
+
   it('rejects a number that JSON may have rounded, and accepts it in JSON text', async () => {
     const topic = await fillTopic([{ value: null }]);
     for (const target of [topic, 'users']) {

@@ -42,7 +42,15 @@ export async function encodeInput(
   target: PublishTopic,
 ): Promise<readonly LineMessage[]> {
   const warn = (line: number, text: string): void => target.onWarning(`messages[${line}]: ${text}`);
-  const schemas = new ExportedSchemas(plan.schemaTarget, l10n, warn);
+  const { loadStated } = plan.schemaTarget;
+  const schemas = new ExportedSchemas(
+    {
+      ...plan.schemaTarget,
+      loadStated: loadStated && ((stated) => loadStated(stated).then(withQuotedIntegers)),
+    },
+    l10n,
+    warn,
+  );
   let uncommittedLine: number | undefined;
   let dateNote: string | undefined;
   const loader = new EncoderLoader(target);
@@ -60,8 +68,7 @@ export async function encodeInput(
           'The {0} has a number above 2^53, which JSON may have rounded. For a schema or a format, pass the number as a string. Otherwise, pass the whole {0} as JSON text in a string.';
         throw new LineError(line, template, side);
       }
-      if (encoder !== undefined)
-        encoders.set(side, { ...encoder, schema: encoder.schema && acceptQuotedIntegers(encoder.schema) });
+      if (encoder !== undefined) encoders.set(side, withQuotedIntegers(encoder));
     }
     if (isUncommitted(parsed.members)) uncommittedLine ??= line;
     if (dateNote === undefined) {
@@ -141,6 +148,10 @@ class EncoderLoader {
     }
     return this.#encoders.get(cacheKey);
   }
+}
+
+function withQuotedIntegers(encoder: PayloadEncoder): PayloadEncoder {
+  return { ...encoder, schema: encoder.schema && acceptQuotedIntegers(encoder.schema) };
 }
 
 /** An encoder may report only some problems at a time, so a value can need several attempts. */
