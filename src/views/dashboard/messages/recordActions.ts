@@ -1,14 +1,17 @@
 /** Actions on the records in the list: copy, resend, keep, compare, filter by a field, and export. */
 
+import { withTimeout } from '../../../base/async/withTimeout.ts';
 import { toEditableText } from '../../../client/formats/editableText.ts';
 import { fetchTopicLimits } from '../../../client/produce/stages/topicLimits.ts';
-import { writeProducerText } from '../../../formats/kafkaFile/producerText.ts';
+import { type ProducerText, writeProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import { decodeLosslessText, formatHex } from '../../../formats/messages/bytes.ts';
 import { isRetryHeader } from '../../../formats/messages/deadLetters/deadLetter.ts';
 import { listFailureHeaders } from '../../../formats/messages/deadLetters/readFailure.ts';
 import { decodedText } from '../../../formats/messages/decoded.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import { toProducerText } from '../../../formats/messages/producerForm.ts';
+import type { RecordSide } from '../../../formats/schema/wire.ts';
+import type { FormSchemas } from '../publish/draftSchemas.ts';
 import type { Draft } from '../publish/publishRequests.ts';
 import type { TestMessageDependencies } from '../publish/testMessageActions.ts';
 import type { DashboardFrame } from '../viewSession.ts';
@@ -28,11 +31,15 @@ import { findFields, type TraceField } from './trace/traceFields.ts';
 export interface RecordActionsDependencies
   extends TestMessageDependencies,
     Pick<TraceDependencies, 'traceDialogs' | 'topicSchemas'> {
+  readonly formSchemas: FormSchemas;
   copyText(text: string): Promise<void>;
   showMessageDiff(left: InspectedRecord, right: InspectedRecord): Promise<void>;
   /** Prompts for the scope and the target file. Returns undefined if the user cancels. */
   chooseExport(choices: ExportChoices): Promise<OpenExport | undefined>;
 }
+
+/** A copy does not wait longer for its topic's schema, because the format `string` is always correct. */
+const schemaTimeoutMs = 3_000;
 
 /**
  * Runs the actions. A `record` argument is undefined if the record was evicted from the list. The action then
@@ -77,7 +84,11 @@ export class RecordActions {
     if (record === undefined) {
       return this.reportEvicted();
     }
-    await this.#deps.copyText(formatForClipboard(record, part, await this.#decoder.inspect(record)));
+    const text =
+      part === 'kafka'
+        ? writeProducerText(await this.#statePlainText(toProducerText(record)))
+        : formatForClipboard(record, part, await this.#decoder.inspect(record));
+    await this.#deps.copyText(text);
     this.#report({ kind: 'copied', part });
   }
 
@@ -114,7 +125,25 @@ export class RecordActions {
 
   async #keep(record: StoredRecord | undefined): Promise<void> {
     if (record === undefined) return this.reportEvicted();
-    await this.#deps.testMessages.keep(toEditableText(record, await this.#decoder.inspect(record)));
+    const text = toEditableText(record, await this.#decoder.inspect(record));
+    await this.#deps.testMessages.keep(await this.#statePlainText(text));
+  }
+
+  /** Gives a plain key or value the format `string`, if its block would otherwise use the topic's schema. */
+  async #statePlainText(text: ProducerText): Promise<ProducerText> {
+    const { service, registry } = this.#frame.connection ?? {};
+    const encoders = await this.#deps.formSchemas.openTopic({ service, registry, topic: text.topic });
+    const getFormat = async (side: RecordSide, isNull: boolean): Promise<string> => {
+      const format = text[`${side}Format`];
+      if (format !== '' || isNull) return format;
+      const chosen = encoders.choose(side).then((encoder) => (encoder === undefined ? '' : 'string'));
+      return await withTimeout(chosen, schemaTimeoutMs, () => 'string');
+    };
+    const [keyFormat, valueFormat] = await Promise.all([
+      getFormat('key', text.key === ''),
+      getFormat('value', text.tombstone),
+    ]);
+    return { ...text, keyFormat, valueFormat };
   }
 
   async #selectForCompare(record: StoredRecord | undefined): Promise<void> {
@@ -195,10 +224,9 @@ export class RecordActions {
  */
 export function formatForClipboard(
   record: StoredRecord,
-  part: RecordPart,
+  part: RecordSide,
   inspected: InspectedSides,
 ): string {
-  if (part === 'kafka') return writeProducerText(toProducerText(record));
   const bytes = record[part];
   if (bytes === null) return '';
   const decoded = inspected[part]?.decoded;

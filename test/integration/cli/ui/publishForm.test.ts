@@ -1,6 +1,8 @@
 /** Tests where and how the Publish form sends a message, with a real cluster and registry. */
 // @slow
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { sampleTopic } from '../../../../src/client/formats/loadTopicShape.ts';
 import { partitionForKey } from '../../../../src/client/produce/send/partitioner.ts';
 import { eventually } from '../../../conformance/support.ts';
@@ -66,4 +68,37 @@ describe('the Publish form', () => {
     assert.equal(await publish('plain', 'string'), 1);
     assert.equal(await publish('plain', ''), 2);
   });
+});
+
+describe('the block of a plain message from Messages', () => {
+  const fixture = useFolderFixture();
+
+  for (const [topic, formats] of [
+    ['typed', ['value-format: string']],
+    ['plain', []],
+  ] as const)
+    it(`has ${formats[0] ?? 'no format'} in a ${topic} topic, so that it sends the same bytes`, async () => {
+      const topics = [{ name: topic, partitions: 1 }];
+      const { server, client, profile } = await fixture.startEddy({ topics, schemaRegistryPort: 0 });
+      const url = server.schemaRegistry?.url ?? '';
+      await fetch(`${url}/subjects/typed-value/versions`, {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify({ schema: '"int"' }),
+      });
+      await client.produce([{ topic, key: Buffer.from('ann'), value: Buffer.from('7') }]);
+      const { session, getOutput } = (await fixture.open({ ...profile, schemaRegistry: { url } })).openTab();
+      await session.receive({ type: 'ready', view: 'messages' });
+      const query = { topic, from: { kind: 'earliest' }, partitions: null, uncommitted: false };
+      await session.receive({ type: 'readRecords', query });
+      const position = { topic, partition: 0, offset: 0 };
+      const copied = await eventually('the copy', async () => {
+        await session.receive({ type: 'copyRecord', position, part: 'kafka' });
+        return /"PRODUCER.*?###/.exec(getOutput())?.[0];
+      });
+      await session.receive({ type: 'keepRecord', position });
+      const kept = await readFile(join(fixture.folder.root, 'test-messages.kafka'), 'utf8');
+      for (const block of [copied, kept])
+        assert.deepEqual(block.match(/(?:key|value)-format: \w+/g) ?? [], formats);
+    });
 });

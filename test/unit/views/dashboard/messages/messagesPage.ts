@@ -17,6 +17,7 @@ import { MessagesSession } from '../../../../../src/views/dashboard/messages/mes
 import type { OpenExport } from '../../../../../src/views/dashboard/messages/runExport.ts';
 import type { DashboardFrame } from '../../../../../src/views/dashboard/viewSession.ts';
 import { FakeCluster } from '../fakeCluster.ts';
+import { formSchemas } from '../publish/formSchemas.ts';
 import { noTestMessages } from '../publish/noTestMessages.ts';
 import { noSchemas } from './noSchemas.ts';
 import { noDialogs, traceDialogs } from './recordFixtures.ts';
@@ -58,6 +59,7 @@ export class MessagesPage {
     this.session = new MessagesSession(this.#frame, {
       shown: new DashboardViewState(),
       zones: processZones,
+      formSchemas: formSchemas(),
       copyText: async (text) => void this.copied.push(text),
       topicSchemas: { ...noSchemas, ...schemas },
       testMessages: noTestMessages,

@@ -17,6 +17,7 @@ import type { DashboardFrame } from '../../../../../src/views/dashboard/viewSess
 import { avroOrder, bytes, FakeRegistry, orderJson } from '../../../client/schemas/orders.ts';
 import { useFakeClock } from '../../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';
+import { formSchemas } from '../publish/formSchemas.ts';
 import { noTestMessages } from '../publish/noTestMessages.ts';
 import { noSchemas } from './noSchemas.ts';
 import { noDialogs, record, traceDialogs } from './recordFixtures.ts';
@@ -60,6 +61,7 @@ describe('MessagesSession', () => {
     session = new MessagesSession(frame, {
       shown: new DashboardViewState(),
       zones: processZones,
+      formSchemas: formSchemas(),
       copyText: async (text) => void copied.push(text),
       topicSchemas: {
         ...noSchemas,
@@ -547,7 +549,9 @@ describe('MessagesSession', () => {
     assert.equal(copied[0], 'order-0');
     await send({ type: 'copyRecord', position: position(1), part: 'value' });
     assert.equal(copied[2], '00');
-    assert.match(copied[1] ?? '', /^PRODUCER\ntopic: orders\nkey: order-0\n\{\}\n###/);
+    // The topic has subjects for its keys and values.
+    const formats = 'key-format: string\nvalue-format: string';
+    assert.equal(copied[1], `PRODUCER\ntopic: orders\nkey: order-0\n${formats}\n{}\n###\n`);
     await send({ type: 'resendRecord', position: position(0) });
     assert.equal(last('draft').draft.key, 'order-0');
     await send({ type: 'resendRecord', position: position(1) });

@@ -17,6 +17,7 @@ import type {
 import { useFakeClock } from '../../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { ScriptedHost } from '../host/scriptedHost.ts';
+import { formSchemas } from '../publish/formSchemas.ts';
 import { noTestMessages } from '../publish/noTestMessages.ts';
 import { noSchemas } from './noSchemas.ts';
 import { record, traceDialogs } from './recordFixtures.ts';
@@ -93,6 +94,7 @@ describe('sending dead letters back', () => {
       {
         shown: new DashboardViewState(),
         zones: processZones,
+        formSchemas: formSchemas(),
         copyText: async () => undefined,
         topicSchemas: noSchemas,
         testMessages: noTestMessages,
