@@ -73,6 +73,13 @@ export function isFrameworkFailureHeader(name: string): boolean {
   return frameworkHeader.test(name);
 }
 
+/** Returns true if the headers alone show a dead letter. A plain `reason` can be ordinary data. */
+export function showsFailure(headers: readonly RecordHeader[]): boolean {
+  const isAboutError = ({ key }: RecordHeader): boolean =>
+    frameworkHeader.test(key) || (headerNames.custom.test(key) && !plainReasonHeader.test(key));
+  return headers.some(isAboutError) || findOriginHeader(headers) !== undefined;
+}
+
 /**
  * Lists the headers about the failure of a message that is known to have failed. A plain `reason` is the
  * message's own data if the failure is read from another header. So is a name without a prefix, such as

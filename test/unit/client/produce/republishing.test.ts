@@ -52,6 +52,14 @@ describe('publishing an export', () => {
     );
   });
 
+  it('keeps the headers of an ordinary message among dead letters', async () => {
+    const headers = { reason: 'refund', 'original-timestamp': '5' };
+    const { messages } = await readInput(JSON.stringify({ value: 'v', headers }));
+    const options = { topic: 'orders', l10n, onWarning: () => {} };
+    const stage = createRetryHeaderStage({ ...options, retryHeaders: 'removeWithFailure' });
+    assert.deepEqual(await stage(messages), messages);
+  });
+
   it('keeps a header that the user has added, even if it is named like an error header', async () => {
     const { messages } = await readInput('{"value":"v","headers":{"error":"late","reason":"replay"}}');
     const [message] = await createRetryHeaderStage({
