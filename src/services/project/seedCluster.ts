@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { englishLocalizer } from '../../base/localizer.ts';
+import { createSendSettings } from '../../client/produce/send/sendSettings.ts';
 import { dryRunFile } from '../run/dryRunFile.ts';
 import type { ActionResult } from '../run/outcome.ts';
 import { type RunInput, readRunInput } from '../run/readRunInput.ts';
@@ -21,6 +22,8 @@ export interface ReseedTarget extends SeedTarget {
   log(warning: string): void;
 }
 
+type SeedRun = SeedTarget & Pick<RunContext, 'sendSettings' | 'assumesEmptyTopics'>;
+
 /** A seed file is invalid, or one of its blocks failed. The message names the file and the line. */
 export class SeedError extends Error {
   override readonly name = 'SeedError';
@@ -32,8 +35,10 @@ export class SeedError extends Error {
  * @throws {SeedError}
  */
 export async function seedCluster(file: LoadedClusterFile, target: SeedTarget): Promise<readonly string[]> {
+  // The settings retain each topic's evidence, so the files are published with the schemas of the dry run.
+  const run = { ...target, sendSettings: createSendSettings(target.service, {}, () => {}) };
   const warnings: string[] = [];
-  for (const input of await dryRunSeeds(file, target)) warnings.push(...(await runSeed(input, target)));
+  for (const input of await dryRunSeeds(file, run)) warnings.push(...(await runSeed(input, run)));
   return warnings;
 }
 
@@ -46,10 +51,11 @@ export async function reseedCluster<Result>(
   target: ReseedTarget,
   removeMessages: () => Promise<Result>,
 ): Promise<Result> {
-  const inputs = await dryRunSeeds(file, target);
+  const run = { ...target, assumesEmptyTopics: true };
+  const inputs = await dryRunSeeds(file, run);
   const result = await removeMessages();
   for (const input of inputs) {
-    for (const warning of await runSeed(input, target)) target.log(warning);
+    for (const warning of await runSeed(input, run)) target.log(warning);
   }
   return result;
 }
@@ -78,7 +84,7 @@ export async function checkSeeds(
  * Checks the files and encodes all their messages. The bytes are discarded, because a message can contain the
  * time or the offset of an earlier one.
  */
-async function dryRunSeeds(file: LoadedClusterFile, target: SeedTarget): Promise<readonly RunInput[]> {
+async function dryRunSeeds(file: LoadedClusterFile, target: SeedRun): Promise<readonly RunInput[]> {
   const inputs = await checkSeeds(file, target);
   for (const input of inputs) {
     const blocker = await dryRunFile(input.file, createContext(input, target));
@@ -89,7 +95,7 @@ async function dryRunSeeds(file: LoadedClusterFile, target: SeedTarget): Promise
 }
 
 /** Returns the warnings. */
-async function runSeed(input: RunInput, target: SeedTarget, lastLine?: number): Promise<readonly string[]> {
+async function runSeed(input: RunInput, target: SeedRun, lastLine?: number): Promise<readonly string[]> {
   const after = ({ state, line, text }: ActionResult): void => {
     if (state === 'failed' || state === 'errored') throw new SeedError(`${input.path}:${line + 1}: ${text}`);
   };
@@ -103,13 +109,14 @@ async function runSeed(input: RunInput, target: SeedTarget, lastLine?: number): 
 /** All runs of one input generate the same random data, so the dry run checks the data that is published. */
 function createContext(
   { variables, choices, folder }: RunInput,
-  { service, registry, signal = new AbortController().signal }: SeedTarget,
+  { service, registry, sendSettings, assumesEmptyTopics, signal = new AbortController().signal }: SeedRun,
 ): RunContext {
   let blockCount = 0;
   return {
     variables: { ...variables, results: new Map(), generated: new Map(), now: Date.now() },
     nextRandomSeed: () => deriveRandomSeed(variables.seed, blockCount++),
-    assumesEmptyTopics: true,
+    sendSettings,
+    assumesEmptyTopics,
     choices,
     folder,
     service,

@@ -48,11 +48,11 @@ export interface PublishContext extends EncoderContext {
   /** Defaults to the zone of the process. */
   readonly zones?: UserZones;
   /** By default, keys follow the topic's partitioner, and nothing is compressed. */
-  readonly sendSettings?: SendSettings;
+  readonly sendSettings?: SendSettings | undefined;
   /** The front end's options that a remedy can name, besides the lines of a block. */
   readonly runOptions?: RunOptions;
-  /** True for seeds. Their encoding must not depend on the messages that a reset is about to remove. */
-  readonly assumesEmptyTopics?: boolean;
+  /** True for the seeds of a reset. Their encoding must not depend on the messages that it removes. */
+  readonly assumesEmptyTopics?: boolean | undefined;
   /** Returns the random seed of the next block. The same seeds generate the same data. */
   readonly nextRandomSeed?: () => number;
 }

@@ -7,6 +7,7 @@ import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import type { KafkaServer } from '../../../../src/cluster/server/server.ts';
 import { startCluster } from '../../../../src/cluster/server/startCluster.ts';
 import { reseedCluster, seedCluster } from '../../../../src/services/project/seedCluster.ts';
+import { listedRegistry } from '../../../unit/client/schemas/listedRegistry.ts';
 import { temporaryDirectory } from '../../../unit/cluster/server/storage/temporaryDirectory.ts';
 
 const textBlock = 'PRODUCER first\ntopic: orders\nhello\n';
@@ -101,6 +102,47 @@ describe('seed files', () => {
     );
     const values = produce.mock.calls.map(({ arguments: [records] }) => String(records[0]?.value));
     assert.deepEqual(values, ['hello', '1']);
+  });
+
+  describe('without a format', () => {
+    const fail = () => assert.fail('a seed file must not administer the registry');
+    const registry = { ...listedRegistry, level: fail, setLevel: fail, delete: fail };
+    const json = '{"id":1}';
+    const block = `PRODUCER\ntopic: orders\n${json}\n`;
+    const encoded = '\0\0\0\0\x07\x02';
+
+    /** Returns the values that the seed files publish. */
+    async function capture(seeding: () => Promise<unknown>): Promise<string[]> {
+      const produce = mock.method(service, 'produce');
+      await seeding().finally(() => produce.mock.restore());
+      return produce.mock.calls.map(({ arguments: [records] }) =>
+        String(Buffer.from(records[0]?.value ?? [])),
+      );
+    }
+
+    async function produceAsApplication(count: number): Promise<void> {
+      mock.method(service, 'listOwnRanges', async () => []);
+      await service.produce(Array(count).fill({ topic: 'orders', value: Buffer.from(json) }));
+    }
+
+    it("follow the applications' messages, unless a reset removes them", async () => {
+      const file = await writeProject([block]);
+      const target = { service, registry, log };
+      await produceAsApplication(4);
+      await assert.rejects(seedCluster(file, target), /recent values have no schema/);
+      assert.equal(await countMessages(), 4);
+      await produceAsApplication(1);
+      assert.deepEqual(await capture(() => seedCluster(file, target)), [json]);
+      const reseed = () => reseedCluster(file, target, () => server.resetMessages());
+      assert.deepEqual(await capture(reseed), [encoded]);
+    });
+
+    it('do not follow an earlier seed file, which the check has not seen', async () => {
+      await produceAsApplication(0);
+      const file = await writeProject(['PRODUCER\ntopic: orders\nvalue-format: string\nhello\n', block]);
+      const values = await capture(() => seedCluster(file, { service, registry }));
+      assert.deepEqual(values, ['hello', encoded]);
+    });
   });
 
   it('publish the same random data that was checked', async () => {
