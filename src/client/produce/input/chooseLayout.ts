@@ -91,7 +91,7 @@ export async function chooseLayout(input: InputBytes, options: LayoutOptions): P
   if (named === 'csv' || hasMessageHeader(await peekHeader(input))) return 'csv';
   if (named === 'json' || named === 'jsonl' || format === 'values') return 'values';
   if (named === 'binary') return 'whole';
-  return (await isOneValue(input, line, named === 'text')) ? 'whole' : 'text';
+  return (await isOneValue(input, line, fileName)) ? 'whole' : 'text';
 }
 
 /** Returns the text up to the end of the first line of a table, including a `sep=` line. */

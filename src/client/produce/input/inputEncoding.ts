@@ -63,6 +63,7 @@ function readExample(line: Buffer, encoding: TextEncoding): string | undefined {
  */
 export async function rejectUtf16(input: InputBytes): Promise<void> {
   const start = await input.peek(maxExaminedBytes);
+  if (!start.includes(0)) return;
   const countSpaces = (text: string): number => text.match(/[ \r\n]/g)?.length ?? 0;
   for (const encoding of ['utf16le', 'utf16be']) {
     // The colours of a log start with ESC.

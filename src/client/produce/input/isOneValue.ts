@@ -3,6 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import { trimPartialCharacter } from '../../../formats/messages/bytes.ts';
 import { isLikelyMessagePack } from '../../../formats/messages/formats/detection.ts';
 import { readRawFields } from '../../../formats/messages/formats/rawProtobuf.ts';
+import { formatOfName } from '../../../formats/messages/input/inputFormat.ts';
 import { checkXml } from '../../../formats/messages/input/xmlDocument.ts';
 import { FileSyntaxError } from '../../../formats/messages/lineError.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
@@ -31,21 +32,21 @@ export function isBinary(bytes: Buffer): boolean {
 
 /**
  * Reads the whole input only if its first line can start one value.
- * @param hasTextName true if the file's name, such as `app.log`, excludes binary data
+ * @param fileName undefined for a stream, whose later lines may not have arrived
  * @throws {FileSyntaxError} if the input can be both, or can be UTF-16 without a byte order mark
  */
 export async function isOneValue(
   input: InputBytes,
   firstLine: string,
-  hasTextName: boolean,
+  fileName: string | undefined,
 ): Promise<boolean> {
   if (checkXml(firstLine) === 'open' && (await input.hasSecondLine())) {
     if (checkXml((await input.peekAll()).toString().trim()) === 'complete') return true;
     throw ambiguousValueError(1);
   }
-  if (!hasTextName && !(await mayStartBinaryValue(input))) return false;
-  await rejectUtf16(input);
-  if (hasTextName) return false;
+  const mayBeBinary = formatOfName(fileName ?? '') !== 'text' && (await mayStartBinaryValue(input));
+  if (mayBeBinary || fileName !== undefined) await rejectUtf16(input);
+  if (!mayBeBinary) return false;
   const bytes = await input.peekAll();
   // MessagePack and Protobuf with only strings have no control characters.
   if (isLikelyMessagePack(bytes) || (bytes[0] === lineFeed && readRawFields(bytes) !== undefined))

@@ -251,6 +251,7 @@ class MessageReader {
       const line = this.#input.line++;
       if (skipsBlank && cursor.isBlank()) continue;
       const value = block.subarray(cursor.start, cursor.end);
+      if (line <= 2) checker?.checkLineEnd(value, line);
       if (checker?.needsValues) checker.checkValue({ line, json: value.toString().trim() });
       if (hasTabs) checker?.checkColumns(value, line);
       if (checksBytes) checker?.checkBytes(value, line, encoders.has('value'));

@@ -14,7 +14,11 @@ async function read(...args: Parameters<typeof readInput>) {
   return { values: messages.map(({ value }) => String(value)), error };
 }
 
-async function listReadings(bytes: Buffer, fileName: string, language: string): Promise<readonly string[]> {
+async function listReadings(
+  bytes: Buffer,
+  fileName: string | undefined,
+  language: string,
+): Promise<readonly string[]> {
   const options = { fileName, encoders: undefined, l10n, onWarning() {} };
   const error = await Readable.from(readMessageBatches(Readable.from([bytes]), options))
     .toArray()
@@ -87,6 +91,32 @@ describe('a message file in a legacy encoding', () => {
   it('offers UTF-16 for a text file that has the byte of a line feed in its first character', async () => {
     const readings = await listReadings(iconv.encode('上海 12\n北京 34\n', 'utf16be'), 'a.txt', 'en');
     assert.ok(readings.includes('utf16be 上海 12 北京 34'), readings.join());
+  });
+
+  it('offers UTF-16 if the first zero byte follows the first line', async () => {
+    for (const first of ['서울', 'あい'])
+      for (const rest of ['', 'Oslo\n', '부산\n']) {
+        const bytes = Buffer.from(`${first}\n${rest}`, 'utf16le');
+        const chunks = [...bytes].map((byte) => Buffer.of(byte));
+        const [reading] = await listReadings(bytes, undefined, 'en');
+        assert.equal(reading, `utf16le ${first}`);
+        assert.deepEqual(await read(chunks), await read(bytes));
+        assert.notEqual((await read(bytes, { fileName: 'a.dat' })).error, '');
+      }
+  });
+
+  it('sends no line of a file in UTF-16, whatever its name', async () => {
+    for (const text of ['서울\nOslo\n', '海上\nOslo\n']) {
+      const { values, error } = await read(Buffer.from(text, 'utf16le'), { fileName: 'a.dat' });
+      assert.deepEqual(values, []);
+      assert.match(error, /^1 This /);
+    }
+  });
+
+  it('retains a zero byte at the start of a line that cannot be UTF-16, or that is stated as text', async () => {
+    assert.deepEqual((await read('one\n\0two\n')).values, ['one', '\0two']);
+    for (const options of [{ fileName: 'a.log' }, { format: 'text' }] as const)
+      assert.deepEqual((await read('up\n\0\0\0\0\x07\n', options)).values, ['up', '\0\0\0\0\x07']);
   });
 
   it('ends a line of UTF-16 at a single CR, which the bytes of other lines retain', async () => {
