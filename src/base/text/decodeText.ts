@@ -50,15 +50,16 @@ export function decodeText(bytes: Uint8Array, fallback: TextEncoding = 'utf8'): 
 
 /**
  * In Shift JIS, GBK and Big5, the second byte of a character can be a backslash or a backtick, which would
- * move the end of a string literal. It is replaced too, if all other bytes above ASCII also form pairs.
- * The accented last letter of a Latin word, as in `café`, starts no such pair.
+ * move the end of a string literal. It is replaced too, if all other bytes above ASCII also form pairs, or
+ * end a word in half-width katakana. The accented last letter of a Latin word, as in `café`, starts no pair.
  */
 function retainAscii(latin1: string): string {
-  const pair = /(?!(?<=[A-Za-z])[\xdf-\xfe][\\`])[\x81-\xfe]([@-\xfe])/g;
+  const pair = /(?!(?<=[A-Za-z])[\xc0-\xfe][\\`])[\x81-\xfe]([@-\xfe])/g;
   const paired = latin1.replace(pair, (_, second: string) =>
     /[\\`\x80-\xfe]/.test(second) ? '\uFFFD\uFFFD' : `\uFFFD${second}`,
   );
-  return /[\x80-\xff]/.test(paired) ? latin1.replace(/[\x80-\xff]/g, '\uFFFD') : paired;
+  const hasSingleBytes = /(?!(?<=\uFFFD)[\xa1-\xdf])[\x80-\xff]/.test(paired);
+  return (hasSingleBytes ? latin1 : paired).replace(/[\x80-\xff]/g, '\uFFFD');
 }
 
 /** UTF-16 without a byte order mark has zero bytes too. The scan and a rename must still find its names. */

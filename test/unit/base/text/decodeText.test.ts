@@ -69,6 +69,9 @@ describe('decodeText', () => {
       ['latin1', '"à \\"café\\""', '"? \\"caf?\\""'],
       ['latin1', '"\\"Menü\\""', '"\\"Men?\\""'],
       ['latin1', '`généré`', '`g?n?r?`'],
+      ['latin1', '`ENVOYÉ`', '`ENVOY?`'],
+      ['shiftjis', 'ﾃｽﾄ `バッチ`', '??? `?o?b??`'],
+      ['windows1251', '`Заказ` отправлен', '`?????` ?????????'],
       ['shiftjis', '"user表"', '"user??"'],
     ] as const)
       assert.equal(decodeText(iconv.encode(text, encoding))?.text.replaceAll('\uFFFD', '?'), expected);
