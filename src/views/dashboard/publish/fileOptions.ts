@@ -273,7 +273,8 @@ export async function pickEncoding(
   const examples = new Map(readings.map(({ encoding, example }) => [encoding, example]));
   const checked = examples.size > 0 ? undefined : (current ?? 'utf8');
   const items = [...new Set([...examples.keys(), ...commonEncodings])].map((encoding) => ({
-    label: getEncodingName(encoding),
+    // The picker filters by label, and Windows and the manual use the name CP949.
+    label: encoding === 'euckr' ? 'EUC-KR (CP949)' : getEncodingName(encoding),
     description: examples.get(encoding) ?? '',
     value: { encoding: encoding === 'utf8' ? undefined : encoding },
     icon: encoding === checked ? 'check' : 'blank',

@@ -169,7 +169,7 @@ describe('the file preview', () => {
 
   it('prompts for the encoding of a file that is not UTF-8, and names the choice', async () => {
     const bytes = iconv.encode('key,value\na,홍길동\n', 'cp949');
-    const { sent, previews } = await publish('a.csv', bytes, 'EUC-KR', 'Publish');
+    const { sent, previews } = await publish('a.csv', bytes, 'EUC-KR (CP949)', 'Publish');
     assert.match(previews[0] ?? '', /Text encoding: EUC-KR\n\na → 홍길동$/);
     assert.equal(String(sent[0]?.value), '홍길동');
   });
