@@ -41,10 +41,19 @@ const actionTypes: ReadonlySet<unknown> = new Set<DashboardRequest['type']>([
 export class ActionGuard {
   readonly #running = new Set<string>();
 
-  /** Handles a message of the page, unless it repeats an action that has not finished. */
-  async run(message: unknown, handle: () => Promise<void> | undefined): Promise<void> {
-    if (!actionTypes.has(Object(message).type)) return await handle();
+  /**
+   * Handles a message of the page, unless it repeats an action that has not finished.
+   * @param onIgnoredSend called if it repeats Send Back for all shown messages, which can be other ones now
+   */
+  async run(
+    message: unknown,
+    handle: () => Promise<void> | undefined,
+    onIgnoredSend?: () => void,
+  ): Promise<void> {
+    const { type, position } = Object(message);
+    if (!actionTypes.has(type)) return await handle();
     const key = JSON.stringify(message);
+    if (this.#running.has(key) && type === 'sendBack' && position === null) onIgnoredSend?.();
     if (this.#running.has(key)) return;
     this.#running.add(key);
     try {

@@ -86,6 +86,8 @@ function hostDependencies(host: DashboardHost) {
     language: host.language,
     capabilities: listCapabilities(host),
     setPageZone: (name) => host.setPageZone?.(name),
+    showIgnoredSend: () =>
+      void host.notify('warning', l10n.t('Your last press was ignored, because a send was still running.')),
     workspaceState: host.state,
     savePageState: async (page) => await host.state.update(pageStateKey, page),
     problemText: (problem) => localizeProblem(problem, l10n),

@@ -50,6 +50,7 @@ export interface SessionDependencies
   readonly language: string;
   readonly capabilities: readonly HostCapability[];
   setPageZone(name: string): void;
+  readonly showIgnoredSend?: () => void;
   /** The cached state of the cluster that `connection` returns. */
   readonly live: LiveCluster;
   /** Returns undefined while no cluster is running. */
@@ -127,7 +128,7 @@ export class DashboardSession implements DashboardFrame {
   /** Handles a message from the webview. Unknown and invalid messages are ignored. */
   async receive(message: unknown): Promise<void> {
     try {
-      await this.#actionGuard.run(message, () => this.#route(message));
+      await this.#actionGuard.run(message, () => this.#route(message), this.#deps.showIgnoredSend);
     } catch (error) {
       this.#setError('action', error);
     }
