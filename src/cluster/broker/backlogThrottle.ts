@@ -24,8 +24,6 @@ const maxDelayMs = 5_000;
  * times out and retries. The rest below the ceiling is for other topics.
  */
 export const nearCeilingRatio = 19 / 16;
-/** The same for topics without a grace, if a group may need the rest to flush its own output. */
-const ownOutputRatio = 17 / 16;
 /** The grace of other groups' topics ends here, because their writers may have yet to flush. */
 const otherGroupsRatio = 18 / 16;
 /** Writers get this part of what a commit frees, so that their buffered messages do not expire. */
@@ -35,7 +33,7 @@ const creditRatio = 1 / 2;
  * writes to a slowed topic. If its commit were not due yet, it would fill any new room before the flush.
  */
 const overdueMs = 32_000;
-/** The size of such a flush, as a fraction of the limit. Its possible targets get this room as a grace. */
+/** The size of such a flush, as a fraction of the limit. */
 const flushRatio = 1 / 4;
 /** The time for that flush, before the group's next topic gets its grace. */
 const flushMs = 10_000;
@@ -49,6 +47,8 @@ export class BacklogThrottle {
   readonly #topics = new Map<string, TopicState>();
   /** The topics that have a grace. */
   readonly #graceIds = new Set<string>();
+  /** The IDs of all topics, in the order of their first write. */
+  readonly #writtenIds = new Set<string>();
   #isNearCeiling = false;
 
   /** @param describe returns the reason for a rejection */
@@ -92,17 +92,17 @@ export class BacklogThrottle {
   }
 
   #updateGrace({ limitBytes, usedBytes }: LimitUsage, now: number): void {
-    const backlogs = Array.from(this.#topics.values(), ({ backlog }) => backlog);
+    const backlogs = [...this.#writtenIds].flatMap((topicId) => this.#topics.get(topicId)?.backlog ?? []);
     const flushBytes = limitBytes * flushRatio;
-    const maxRatio = backlogs.some(({ hasOtherInput }) => hasOtherInput) ? ownOutputRatio : nearCeilingRatio;
+    // A group with several inputs may need the room above the limit to flush its own output.
+    const maxRatio = backlogs.some(({ hasOtherInput }) => hasOtherInput) ? 1 : nearCeilingRatio;
     this.#isNearCeiling = usedBytes > limitBytes * maxRatio;
     this.#graceIds.clear();
     if (usedBytes > limitBytes * nearCeilingRatio) return;
     for (const { backlog, waitStartMs = now } of this.#topics.values()) {
       if (now < waitStartMs + overdueMs || now >= waitStartMs + stuckMs) continue;
-      const outputs = listPossibleOutputs(backlog, backlogs, now - waitStartMs - overdueMs);
-      for (const { topic, sizeBytes, shareBytes, isRepartition } of outputs)
-        if (isRepartition || sizeBytes < shareBytes + flushBytes) this.#graceIds.add(topic.id);
+      for (const { topic } of listPossibleOutputs(backlog, backlogs, now - waitStartMs - overdueMs))
+        this.#graceIds.add(topic.id);
       if (this.#isNearCeiling || usedBytes > limitBytes * otherGroupsRatio) continue;
       // The backlog of another group shrinks without this commit, so it needs less room.
       for (const { topic, sizeBytes, groupId } of backlogs)
@@ -128,6 +128,7 @@ export class BacklogThrottle {
   }
 
   recordWrite(topicId: string, bytes: number): void {
+    this.#writtenIds.add(topicId);
     const state = this.#topics.get(topicId);
     if (state !== undefined && !this.#graceIds.has(topicId)) state.creditBytes -= bytes;
   }
@@ -141,6 +142,7 @@ export class BacklogThrottle {
 
   remove(topicId: string): void {
     this.#topics.delete(topicId);
+    this.#writtenIds.delete(topicId);
   }
 
   list(now: number): readonly ThrottledTopic[] {
@@ -190,8 +192,9 @@ function updateState(state: TopicState, next: Backlog | undefined): void {
 
 /**
  * Returns the topics that an overdue group may both read and write. No request reveals them, so its
- * repartition topics are first. The others follow by size, because a larger one is usually the input, whose
- * writer would take all room.
+ * repartition topics are first. The topic with the latest first write follows, because an input has messages
+ * before its output. The writer of an input would take all room.
+ * @param backlogs in the order of their topics' first writes
  */
 function listPossibleOutputs(
   { groupId, hasOtherInput }: Backlog,
@@ -202,8 +205,6 @@ function listPossibleOutputs(
   const repartitions = own.filter(({ isRepartition }) => isRepartition);
   if (!hasOtherInput) return repartitions;
   const otherCount = Math.floor(lateMs / flushMs) + (repartitions.length === 0 ? 1 : 0);
-  const others = own
-    .filter(({ isRepartition }) => !isRepartition)
-    .sort((left, right) => left.sizeBytes - right.sizeBytes);
+  const others = own.filter(({ isRepartition }) => !isRepartition).reverse();
   return [...repartitions, ...others.slice(0, otherCount)];
 }

@@ -28,7 +28,7 @@ export interface Backlogs {
   /** The part of that size that is committed but has unlimited retention, by topic ID. */
   readonly retainedBytes: ReadonlyMap<string, number>;
   /** Omits the backlogs that are too small to exceed any share. */
-  readonly backlogs: readonly Backlog[];
+  readonly byTopic: readonly Backlog[];
 }
 
 export interface LimitUsage {
@@ -78,7 +78,7 @@ export function measureBacklogs(
     const hasOtherInput = topics.some((other) => other !== topic && isBehind(groupId, other, positions));
     backlogs.push({ topic, groupId, sizeBytes, shareBytes, positionKey, isRepartition, hasOtherInput });
   }
-  return { totalBytes, retainedBytes, backlogs };
+  return { totalBytes, retainedBytes, byTopic: backlogs };
 }
 
 function toKey(position: GroupPosition | undefined): string {

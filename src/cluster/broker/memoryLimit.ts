@@ -84,7 +84,7 @@ export class MemoryLimit {
   /** True if the last eviction could have freed more. A later write continues it, and none is rejected. */
   #isEvictionPaused = false;
   #obstacles: Obstacles = {};
-  #backlogs: Backlogs = { totalBytes: 0, retainedBytes: new Map(), backlogs: [] };
+  #backlogs: Backlogs = { totalBytes: 0, retainedBytes: new Map(), byTopic: [] };
   #measuredAtMs = Number.NEGATIVE_INFINITY;
   #bytesSinceMeasurement = 0;
   /** The topics that have needed room since the last eviction. */
@@ -366,7 +366,7 @@ export class MemoryLimit {
     this.#backlogs = measureBacklogs(topics, positions, usage);
     this.#measuredAtMs = now;
     this.#bytesSinceMeasurement = 0;
-    this.#throttle.update(this.#backlogs.backlogs, usage, now);
+    this.#throttle.update(this.#backlogs.byTopic, usage, now);
     return { topics, positions };
   }
 

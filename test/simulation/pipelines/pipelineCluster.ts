@@ -1,6 +1,7 @@
 /** A cluster with a limit, on which simulated programs run as generators. A program yields while it waits. */
 import { ClusterInspector } from '../../../src/cluster/broker/clusterInspector.ts';
 import type { Log } from '../../../src/cluster/broker/log/log.ts';
+import type { ClientProcess } from '../../../src/cluster/diagnosis/connections/clientProcess.ts';
 import { ConsumerTracker } from '../../../src/cluster/server/monitor/consumerTracker.ts';
 import { findCoordinatorApi } from '../../../src/formats/protocol/messages/findCoordinator.ts';
 import type { Api, Decoded, Encodable } from '../../../src/formats/protocol/schema.ts';
@@ -33,6 +34,8 @@ export class PipelineCluster {
       openDisk: (nodeId: number) => disks.open(nodeId),
       diskBudget: { limitBytes, readFreeBytes: () => undefined },
     };
+    // A suspended consumer outlasts the failure of its broker only if Eddy knows its process.
+    const clientProcess = { id: 1, pid: 1, program: 'pipeline' } as ClientProcess;
     const consumers = new ConsumerTracker({
       now: () => this.now,
       hasMember: (groupId, memberId) => this.#inspector.hasMember(groupId, memberId),
@@ -50,7 +53,10 @@ export class PipelineCluster {
         'replica.lag.time.max.ms': '3000',
       },
       observer: {
-        requestReceived: (request) => consumers.onRequest(request),
+        requestReceived: (request) => {
+          consumers.onProcessFound(request.connection, clientProcess);
+          return consumers.onRequest(request);
+        },
         connectionClosed: (connection, cause) => consumers.onConnectionClosed(connection, cause === 'broker'),
         groupLoaded: (group) => consumers.onGroupLoaded(group),
       },

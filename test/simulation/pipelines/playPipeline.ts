@@ -21,26 +21,42 @@ export interface PipelineHistory {
   readonly reports: ReadonlySet<string>;
 }
 
+const planners = {
+  chain: planChain,
+  repartition: (cluster: PipelineCluster) => planOwnOutput(cluster, repartitionTopic),
+  through: (cluster: PipelineCluster) => planOwnOutput(cluster, 'through'),
+  join: planJoin,
+};
+const shapes = ['chain', 'chain', 'repartition', 'through', 'join'] as const;
 const mebibyte = 2 ** 20;
 const loadCount = (3 * limitBytes) / messageBytes;
 const longSessionMs = 1_800_000;
 
 export function playPipeline(place: 'in memory' | 'on disk', seed: number): PipelineHistory {
   const cluster = new PipelineCluster(place, seed);
-  const shape = cluster.pick('chain', 'chain', 'repartition');
+  const shape = cluster.pick(...shapes);
   const isPrefilled = cluster.random() < 0.3;
   const neighbour = isPrefilled ? 'none' : cluster.pick('none', 'stuck', 'suspended');
   const hasKills = cluster.random() < 0.4;
-  const topics = ['in', 'first', 'second', 'out', 'fixture', 'metrics', 'calls', 'blocked'];
+  const topics = [
+    'in',
+    'side',
+    'first',
+    'second',
+    'through',
+    'out',
+    'fixture',
+    'metrics',
+    'calls',
+    'blocked',
+  ];
   for (const topic of topics) cluster.createTopic(topic);
   cluster.createTopic(repartitionTopic, { 'retention.ms': '-1' });
   const source = new PipelineProducer(cluster, 'in');
   fill(cluster, new PipelineProducer(cluster, 'fixture'), limitBytes / 32);
   if (isPrefilled) fill(cluster, source, limitBytes);
 
-  const stages = (shape === 'chain' ? planChain(cluster) : planRepartition(cluster)).map(
-    (options) => new PipelineStage(cluster, options),
-  );
+  const stages = planners[shape](cluster).map((options) => new PipelineStage(cluster, options));
   const others = [new PipelineStage(cluster, planReader('api', 'calls', longSessionMs))];
   if (neighbour !== 'none')
     others.push(
@@ -62,12 +78,15 @@ export function playPipeline(place: 'in memory' | 'on disk', seed: number): Pipe
   if (others[1] !== undefined) others[1].isSuspended = true;
   if (blocked !== undefined) cluster.start(blocked.send(Number.POSITIVE_INFINITY, mebibyte));
   cluster.start(source.send(loadCount, mebibyte));
+  const side = new PipelineProducer(cluster, 'side');
+  const sideCount = shape === 'join' ? loadCount / 2 : 0;
+  cluster.start(side.send(sideCount, mebibyte));
   if (hasKills) cluster.start(killBrokers(cluster));
   const observed = { losses: new Set<string>(), reports: new Set<string>(), maxHeldBytes: 0 };
   cluster.start(observe(cluster, allStages, observed));
 
   const outputs = stages.flatMap(({ options }) => options.routes.flatMap(({ output }) => output ?? []));
-  const producers = [source, ...outputs];
+  const producers = [source, side, ...outputs];
   const endCount = source.acknowledgedCount + loadCount;
   const hasCaughtUp = (stage: PipelineStage): boolean =>
     stage.positions.every(
@@ -76,6 +95,7 @@ export function playPipeline(place: 'in memory' | 'on disk', seed: number): Pipe
     );
   const isDone = (): boolean =>
     source.acknowledgedCount === endCount &&
+    side.acknowledgedCount === sideCount &&
     producers.every(({ bufferedCount }) => bufferedCount === 0) &&
     stages.every(hasCaughtUp) &&
     (blocked === undefined || blocked.rejections.length > 0);
@@ -116,11 +136,23 @@ function planChain(cluster: PipelineCluster): readonly StageOptions[] {
 }
 
 /** One group reads its own output, so only its commit can shrink either backlog. */
-function planRepartition(cluster: PipelineCluster): readonly StageOptions[] {
-  const routes = [
-    { input: 'in', output: new PipelineProducer(cluster, repartitionTopic) },
-    { input: repartitionTopic, output: new PipelineProducer(cluster, 'out') },
-  ];
+function planOwnOutput(cluster: PipelineCluster, topic: string): readonly StageOptions[] {
+  return planStreams(cluster, [
+    { input: 'in', output: new PipelineProducer(cluster, topic) },
+    { input: topic, output: new PipelineProducer(cluster, 'out') },
+  ]);
+}
+
+/** One group reads two flooded topics, and writes neither. */
+function planJoin(cluster: PipelineCluster): readonly StageOptions[] {
+  const output = new PipelineProducer(cluster, 'out');
+  return planStreams(cluster, [
+    { input: 'in', output },
+    { input: 'side', output },
+  ]);
+}
+
+function planStreams(cluster: PipelineCluster, routes: StageOptions['routes']): readonly StageOptions[] {
   const bufferBytes = cluster.pick(limitBytes / 32, limitBytes / 8);
   const bytesPerSecond = cluster.pick(mebibyte, 8 * mebibyte);
   return [

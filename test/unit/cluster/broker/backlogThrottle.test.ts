@@ -29,8 +29,10 @@ describe('the grace of a late group', () => {
     return Object.keys(sizesBytes).filter((name) => throttle.getDelayMs(name, now) === 0);
   }
 
+  /** Writes to the topics in the given order. */
   function start(initialSizesBytes: Record<string, number>): void {
     sizesBytes = initialSizesBytes;
+    for (const name of Object.keys(sizesBytes)) throttle.recordWrite(name, 1);
     assert.deepEqual(listWritableAfter(0), []);
   }
 
@@ -40,22 +42,31 @@ describe('the grace of a late group', () => {
     now = 0;
   });
 
-  it('starts after the commit interval with its smallest backlog, and extends to the next one', () => {
-    start({ input: 400, retries: 300 });
+  it('starts after the commit interval with the topic whose first write is latest, and extends', () => {
+    start({ input: 300, retries: 600 });
+    throttle.recordWrite('input', 1);
     assert.deepEqual(listWritableAfter(30), []);
     assert.deepEqual(listWritableAfter(3), ['retries']);
     assert.deepEqual(listWritableAfter(10), ['input', 'retries']);
   });
 
-  it('ends after a quarter of the limit', () => {
-    start({ input: 600, retries: 499 });
-    assert.deepEqual(listWritableAfter(33), ['retries']);
-    sizesBytes.retries = 500;
+  it('has all room above the limit', () => {
+    start({ input: 600, retries: 300 });
+    assert.equal(throttle.getDelayMs('input', now), 5_000);
+    usedBytes = limitBytes + 1;
     assert.deepEqual(listWritableAfter(1), []);
+    assert.equal(throttle.getDelayMs('input', now), Number.POSITIVE_INFINITY);
   });
 
-  it('starts with a repartition topic of any size, and ends below the ceiling', () => {
-    start({ input: 300, repartition: 600 });
+  it('forgets the first write of a deleted topic', () => {
+    throttle.recordWrite('retries', 1);
+    throttle.remove('retries');
+    start({ input: 300, retries: 600 });
+    assert.deepEqual(listWritableAfter(33), ['retries']);
+  });
+
+  it('starts with a repartition topic, and ends below the ceiling', () => {
+    start({ repartition: 600, input: 300 });
     usedBytes = 1_180;
     assert.deepEqual(listWritableAfter(33), ['repartition']);
     usedBytes = 1_190;
