@@ -115,6 +115,8 @@ export class BacklogThrottle {
     const state = this.#topics.get(topicId);
     if (!state?.isLarge || this.isStuck(topicId, now) || this.#graceIds.has(topicId)) return 0;
     if (state.creditBytes > 0 && !this.#isNearCeiling) return 0;
+    // After a restart, the first write to a stored backlog can be the flush that needs a grace.
+    this.#writtenIds.add(topicId);
     state.waitStartMs ??= now;
     state.delayedAtMs = now;
     return this.#isNearCeiling ? Number.POSITIVE_INFINITY : maxDelayMs;

@@ -58,6 +58,14 @@ describe('the grace of a late group', () => {
     assert.equal(throttle.getDelayMs('input', now), Number.POSITIVE_INFINITY);
   });
 
+  it('reaches a stored topic whose first write since a restart is still waiting', () => {
+    sizesBytes = { input: 300, repartition: 600 };
+    usedBytes = limitBytes + 1;
+    throttle.recordWrite('input', 1);
+    assert.deepEqual(listWritableAfter(0), []);
+    assert.deepEqual(listWritableAfter(33), ['repartition']);
+  });
+
   it('forgets the first write of a deleted topic', () => {
     throttle.recordWrite('retries', 1);
     throttle.remove('retries');
