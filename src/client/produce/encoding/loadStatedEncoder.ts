@@ -34,7 +34,13 @@ export async function loadStatedEncoder(
     return toRejectingEncoder({ code: 'unusableSchema', text, remedies: [] });
   }
   let { origin } = requested;
-  if (omitsId && origin.type !== 'subject') origin = { type: 'file', path: origin.path };
+  if (omitsId) {
+    if (origin.type === 'subject') {
+      const text = l10n.t('Omitting the schema ID requires a schema file, but this line states a subject.');
+      return toRejectingEncoder({ code: 'unusableSchema', text, remedies: [{ option: `${side}-schema` }] });
+    }
+    origin = { type: 'file', path: origin.path };
+  }
   const loaded = await loadEncoder({ ...requested, origin, topic, side }, target);
   const registered = topicEncoder?.conflict === undefined ? topicEncoder?.schema : undefined;
   const stated = loaded.failure === undefined ? loaded.encoder : loaded.local;

@@ -157,6 +157,8 @@ describe('the schema of new JSON', () => {
     assert.match(await send('other', listedRegistry, 'order.avsc'), /eddy schema register other-value order/);
     assert.match(await send('other', undefined, 'order.avsc'), /Add --schema-registry URL/);
     assert.equal(await send('other', undefined, 'order.avsc', { 'no-schema-id': true }), '02');
+    const omitted = await send('orders', listedRegistry, 'orders-value', { 'no-schema-id': true });
+    assert.match(omitted, /requires a schema file, but this line states a subject.*--value-schema/);
     assert.equal(await send('other', undefined, 'order.avsc', { 'value-format': 'string' }), plain);
   });
 
