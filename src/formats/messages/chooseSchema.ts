@@ -104,7 +104,7 @@ export function chooseSchema(evidence: SchemaEvidence, l10n: Localizer): SchemaD
   if (framed.length > payloads.length / 2) return followMessages(framed, evidence, l10n);
   if (!isUnread || side === 'key') return asTyped;
   const text = l10n.t(
-    'The input is sent as typed, because the recent messages of {0} could not be read. {1}',
+    'Eddy uses no schema, because the recent messages of {0} could not be read. {1}',
     topic,
     readFailure,
   );
