@@ -59,16 +59,18 @@ function readExample(line: Buffer, encoding: TextEncoding): string | undefined {
 
 /**
  * Lines and binary data keep their bytes, but UTF-16 would be split inside its characters, or not at all.
+ * @param mayBeBinary true if one ASCII character is no evidence, because short binary data can contain it
  * @throws {TextEncodingError} if the start of the input is text in UTF-16
  */
-export async function rejectUtf16(input: InputBytes): Promise<void> {
+export async function rejectUtf16(input: InputBytes, mayBeBinary: boolean): Promise<void> {
   const start = await input.peek(maxExaminedBytes);
   if (!start.includes(0)) return;
   const countSpaces = (text: string): number => text.match(/[ \r\n]/g)?.length ?? 0;
   for (const encoding of ['utf16le', 'utf16be']) {
     // The colours of a log start with ESC.
     const text = createDecoder(encoding).write(start).replaceAll('\x1b', '');
-    if (/[^\P{Cc}\s]|\uFFFD/u.test(text) || text.replace(/\P{ASCII}/gu, '').length < 2) continue;
+    if (/[^\P{Cc}\s]|\uFFFD/u.test(text)) continue;
+    if (mayBeBinary && text.replace(/\P{ASCII}/gu, '').length < 2) continue;
     // A zero byte in other data can also be next to a space or a line ending, but not next to most of them.
     if (countSpaces(text) > countSpaces(start.toString('latin1')) / 2)
       throw TextEncodingError.at(1, start, undefined);

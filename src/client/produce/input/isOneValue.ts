@@ -45,7 +45,7 @@ export async function isOneValue(
     throw ambiguousValueError(1);
   }
   const mayBeBinary = formatOfName(fileName ?? '') !== 'text' && (await mayStartBinaryValue(input));
-  if (mayBeBinary || fileName !== undefined) await rejectUtf16(input);
+  if (mayBeBinary || fileName !== undefined) await rejectUtf16(input, mayBeBinary);
   if (!mayBeBinary) return false;
   const bytes = await input.peekAll();
   // MessagePack and Protobuf with only strings have no control characters.

@@ -113,6 +113,21 @@ describe('a message file in a legacy encoding', () => {
     }
   });
 
+  it('rejects a text file in UTF-16 whose only ASCII character is its line feed', async () => {
+    for (const text of ['서울', 'あい', 'Москва', '北京'])
+      for (const encoding of ['utf16le', 'utf16be'])
+        for (const fileName of ['a.txt', 'a.log']) {
+          const readings = await listReadings(iconv.encode(`${text}\n`, encoding), fileName, 'en');
+          assert.ok(readings.includes(`${encoding} ${text}`), readings.join());
+        }
+  });
+
+  it('sends binary data that ends like a line in UTF-16', async () => {
+    // An Avro record with the string "A", a null and the number 5.
+    const record = Buffer.from('0241000a', 'hex');
+    assert.deepEqual(await read(record, { fileName: 'a.dat' }), { values: [String(record)], error: '' });
+  });
+
   it('retains a zero byte at the start of a line that cannot be UTF-16, or that is stated as text', async () => {
     assert.deepEqual((await read('one\n\0two\n')).values, ['one', '\0two']);
     for (const options of [{ fileName: 'a.log' }, { format: 'text' }] as const)
