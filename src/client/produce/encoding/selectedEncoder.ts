@@ -35,14 +35,20 @@ export async function loadSelectedEncoder(
   if (requested === undefined) return format && { format, isExplicit: true };
   const loaded = await loadEncoder({ ...requested, topic: target.topic, side }, target);
   if (loaded.failure?.cause === 'registry') throw new RegistryError('rejected', loaded.failure.message);
-  if (loaded.failure !== undefined) throw toOptionError(side, loaded.failure);
+  if (loaded.failure !== undefined) throw toOptionError(options, side, loaded.failure);
   const schema = loaded.encoder;
   return { format: { ...requested, name: 'schema', kind: schema.kind }, schema, isExplicit: true };
 }
 
-function toOptionError(side: RecordSide, { message, toRegister }: EncoderFailure): OptionError {
+function toOptionError(
+  options: EncoderOptions,
+  side: RecordSide,
+  { message, toRegister }: EncoderFailure,
+): OptionError {
+  const hasOnlyMessage = options[`${side}-schema`] === undefined && options[`${side}-message`] !== undefined;
+  const option = hasOnlyMessage ? 'message' : 'schema';
   const remedies = toRegister?.file === undefined ? [] : [omitSchemaId];
-  return new OptionError(`${side}-schema`, escapeUnprintable(message), ...remedies);
+  return new OptionError(`${side}-${option}`, escapeUnprintable(message), ...remedies);
 }
 
 function parseFormatOption(options: EncoderOptions, side: RecordSide): DataFormat | undefined {

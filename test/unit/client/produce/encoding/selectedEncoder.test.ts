@@ -266,6 +266,14 @@ describe('eddy publish in a project', () => {
     );
   });
 
+  it('names the message option in an error, if no option selects a schema', async () => {
+    const options = { 'value-message': 'Refund' };
+    await assert.rejects(encode('other', options, listedRegistry), { message: /^--value-message: / });
+    await assert.rejects(encode('other', { ...options, 'value-schema': 'missing' }, listedRegistry), {
+      message: /^--value-schema: /,
+    });
+  });
+
   it('does not report a failure of the registry as a usage error', async () => {
     const version = () => Promise.reject(new RegistryError('rejected', 'No access.'));
     await assert.rejects(encode('orders', valueOptions, { ...listedRegistry, version }), RegistryError);
