@@ -137,6 +137,13 @@ describe('seed files', () => {
       assert.deepEqual(await capture(reseed), [encoded]);
     });
 
+    it('do not stop a reset for conflicting messages that it removes', async () => {
+      const file = await writeProject([block]);
+      await produceAsApplication(4);
+      const reseed = () => reseedCluster(file, { service, registry, log }, () => server.resetMessages());
+      assert.deepEqual(await capture(reseed), [encoded]);
+    });
+
     it('do not follow an earlier seed file, which the check has not seen', async () => {
       await produceAsApplication(0);
       const file = await writeProject(['PRODUCER\ntopic: orders\nvalue-format: string\nhello\n', block]);

@@ -52,6 +52,14 @@ describe('publishing an export', () => {
     );
   });
 
+  it('removes a plain reason if another header names the original topic', async () => {
+    const headers = { 'original-topic': 'orders', reason: 'late' };
+    const { messages } = await readInput(JSON.stringify({ value: 'v', headers }));
+    const options = { topic: 'orders', l10n, onWarning: () => {} };
+    const stage = createRetryHeaderStage({ ...options, retryHeaders: 'removeWithFailure' });
+    assert.deepEqual((await stage(messages))[0]?.headers, []);
+  });
+
   it('keeps the headers of an ordinary message among dead letters', async () => {
     const headers = { reason: 'refund', 'original-timestamp': '5' };
     const { messages } = await readInput(JSON.stringify({ value: 'v', headers }));

@@ -50,6 +50,13 @@ describe('the grace of a late group', () => {
     assert.deepEqual(listWritableAfter(10), ['input', 'retries']);
   });
 
+  it('follows the order of the first writes, and not that of the topics or their delays', () => {
+    sizesBytes = { retries: 600, input: 300 };
+    for (const name of ['input', 'retries']) throttle.recordWrite(name, 1);
+    assert.deepEqual(listWritableAfter(0), []);
+    assert.deepEqual(listWritableAfter(33), ['retries']);
+  });
+
   it('has all room above the limit', () => {
     start({ input: 600, retries: 300 });
     assert.equal(throttle.getDelayMs('input', now), 5_000);

@@ -552,6 +552,8 @@ describe('MessagesSession', () => {
     // The topic has subjects for its keys and values.
     const formats = 'key-format: string\nvalue-format: string';
     assert.equal(copied[1], `PRODUCER\ntopic: orders\nkey: order-0\n${formats}\n{}\n###\n`);
+    await send({ type: 'copyRecord', position: position(1), part: 'kafka' });
+    assert.match(copied[3] ?? '', /\nvalue-format: string\(base64\)\nAA==\n/);
     await send({ type: 'resendRecord', position: position(0) });
     assert.equal(last('draft').draft.key, 'order-0');
     await send({ type: 'resendRecord', position: position(1) });
