@@ -4,7 +4,10 @@
  */
 
 import { findOriginalTopic, isRetryHeader } from '../../../formats/messages/deadLetters/deadLetter.ts';
-import { listFailureHeaders, showsFailure } from '../../../formats/messages/deadLetters/readFailure.ts';
+import {
+  hasDeadLetterHeaders,
+  listFailureHeaders,
+} from '../../../formats/messages/deadLetters/readFailure.ts';
 import type { LineMessage } from '../input/messageReader.ts';
 import type { PublishStage, StageContext } from './publishStage.ts';
 
@@ -52,7 +55,7 @@ function withoutRetryHeaders(
 ): LineMessage {
   const { headers = [] } = message;
   const own = headers.filter(({ key }) => !addedNames.has(key));
-  const failure = keepsFailure || !showsFailure(own) ? [] : listFailureHeaders(own);
+  const failure = keepsFailure || !hasDeadLetterHeaders(own) ? [] : listFailureHeaders(own);
   const removed = new Set([...own.filter(isRetryHeader), ...failure]);
   return { ...message, headers: headers.filter((header) => !removed.has(header)) };
 }

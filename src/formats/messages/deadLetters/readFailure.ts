@@ -73,10 +73,10 @@ export function isFrameworkFailureHeader(name: string): boolean {
   return frameworkHeader.test(name);
 }
 
-/** Returns true if the headers alone show a dead letter. A plain `reason` can be ordinary data. */
-export function showsFailure(headers: readonly RecordHeader[]): boolean {
+/** Returns true if the headers alone show a dead letter. A `reason` or an `error` can be ordinary data. */
+export function hasDeadLetterHeaders(headers: readonly RecordHeader[]): boolean {
   const isAboutError = ({ key }: RecordHeader): boolean =>
-    frameworkHeader.test(key) || (headerNames.custom.test(key) && !plainReasonHeader.test(key));
+    frameworkHeader.test(key) || (headerNames.custom.test(key) && /dl[qt]/i.test(key));
   return headers.some(isAboutError) || findOriginHeader(headers) !== undefined;
 }
 

@@ -52,16 +52,22 @@ describe('publishing an export', () => {
     );
   });
 
-  it('removes a plain reason if another header names the original topic', async () => {
-    const headers = { 'original-topic': 'orders', reason: 'late' };
-    const { messages } = await readInput(JSON.stringify({ value: 'v', headers }));
+  it('removes the headers that an application has given its dead letter', async () => {
     const options = { topic: 'orders', l10n, onWarning: () => {} };
     const stage = createRetryHeaderStage({ ...options, retryHeaders: 'removeWithFailure' });
-    assert.deepEqual((await stage(messages))[0]?.headers, []);
+    for (const headers of [{ 'original-topic': 'orders', reason: 'late' }, { 'x-dlq-error': 'late' }]) {
+      const { messages } = await readInput(JSON.stringify({ value: 'v', headers }));
+      assert.deepEqual((await stage(messages))[0]?.headers, []);
+    }
   });
 
   it('keeps the headers of an ordinary message among dead letters', async () => {
-    const headers = { reason: 'refund', 'original-timestamp': '5' };
+    const headers = {
+      reason: 'refund',
+      'failure-reason': 'declined',
+      error: 'false',
+      'original-timestamp': '5',
+    };
     const { messages } = await readInput(JSON.stringify({ value: 'v', headers }));
     const options = { topic: 'orders', l10n, onWarning: () => {} };
     const stage = createRetryHeaderStage({ ...options, retryHeaders: 'removeWithFailure' });
@@ -69,7 +75,7 @@ describe('publishing an export', () => {
   });
 
   it('keeps a header that the user has added, even if it is named like an error header', async () => {
-    const { messages } = await readInput('{"value":"v","headers":{"error":"late","reason":"replay"}}');
+    const { messages } = await readInput('{"value":"v","headers":{"dlq-error":"late","reason":"replay"}}');
     const [message] = await createRetryHeaderStage({
       topic: 'orders',
       l10n,
