@@ -34,14 +34,13 @@ export async function loadStatedEncoder(
     return toRejectingEncoder({ code: 'unusableSchema', text, remedies: [] });
   }
   let { origin } = requested;
-  if (omitsId) {
-    if (origin.type === 'subject') {
-      const text = l10n.t('Omitting the schema ID requires a schema file, but this line states a subject.');
-      return toRejectingEncoder({ code: 'unusableSchema', text, remedies: [{ option: `${side}-schema` }] });
-    }
-    origin = { type: 'file', path: origin.path };
+  if (omitsId && origin.type !== 'subject') origin = { type: 'file', path: origin.path };
+  const registry = omitsId ? undefined : target.registry;
+  const loaded = await loadEncoder({ ...requested, origin, topic, side }, { ...target, registry });
+  if (omitsId && loaded.failure?.cause === 'noRegistry') {
+    const text = l10n.t('Omitting the schema ID requires a schema file, but this line states a subject.');
+    return toRejectingEncoder({ code: 'unusableSchema', text, remedies: [{ option: `${side}-schema` }] });
   }
-  const loaded = await loadEncoder({ ...requested, origin, topic, side }, target);
   const registered = topicEncoder?.conflict === undefined ? topicEncoder?.schema : undefined;
   const stated = loaded.failure === undefined ? loaded.encoder : loaded.local;
   // A generated class registers another text than its file, so the type's name identifies the schema.

@@ -145,10 +145,12 @@ describe('the schema of new JSON', () => {
     const root = createProject({
       'order.avsc': orderSchema,
       'changed.avsc': orderSchema.replace('"id"', '"id","doc":"x","default":0'),
+      '.eddy/schemas.json': '{"topics":[{"topic":"listed","value":"order.avsc"}]}',
     });
     const send = async (topic: string, registry: RegistryService | undefined, file: string, options = {}) => {
       const plan = await planPublishing(await createTarget(topic, registry, { root }), options);
-      const input = `{"value":${line},"value-format":"avro","value-schema":"${file}"}`;
+      const schemaField = file && `,"value-schema":"${file}"`;
+      const input = `{"value":${line},"value-format":"avro"${schemaField}}`;
       const { messages, error } = await readInput(input, plan);
       return error || Buffer.from(messages[0]?.value ?? []).toString('hex');
     };
@@ -157,6 +159,11 @@ describe('the schema of new JSON', () => {
     assert.match(await send('other', listedRegistry, 'order.avsc'), /eddy schema register other-value order/);
     assert.match(await send('other', undefined, 'order.avsc'), /Add --schema-registry URL/);
     assert.equal(await send('other', undefined, 'order.avsc', { 'no-schema-id': true }), '02');
+    assert.equal(await send('listed', listedRegistry, '', { 'no-schema-id': true }), '02');
+    assert.match(
+      await send('orders', listedRegistry, '', { 'no-schema-id': true }),
+      /requires a schema file/,
+    );
     const omitted = await send('orders', listedRegistry, 'orders-value', { 'no-schema-id': true });
     assert.match(omitted, /requires a schema file, but this line states a subject.*--value-schema/);
     assert.equal(await send('other', undefined, 'order.avsc', { 'value-format': 'string' }), plain);
