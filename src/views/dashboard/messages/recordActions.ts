@@ -129,14 +129,21 @@ export class RecordActions {
     await this.#deps.testMessages.keep(await this.#statePlainText(text));
   }
 
-  /** Gives a plain key or value the format `string`, if its block would otherwise use the topic's schema. */
+  /**
+   * Gives a plain key or value the format `string`, if its block would otherwise use the topic's schema. The
+   * block can also run after a reset, when the topic is empty.
+   */
   async #statePlainText(text: ProducerText): Promise<ProducerText> {
     const { service, registry } = this.#frame.connection ?? {};
-    const encoders = await this.#deps.formSchemas.openTopic({ service, registry, topic: text.topic });
+    const { formSchemas } = this.#deps;
+    const current = await formSchemas.openTopic({ service, registry, topic: text.topic });
+    const emptied = await formSchemas.openTopic({ registry, topic: text.topic });
     const getFormat = async (side: RecordSide, isNull: boolean): Promise<string> => {
       const format = text[`${side}Format`];
       if (format !== '' || isNull) return format;
-      const chosen = encoders.choose(side).then((encoder) => (encoder === undefined ? '' : 'string'));
+      const chosen = Promise.all([current.choose(side), emptied.choose(side)]).then((encoders) =>
+        encoders.some(Boolean) ? 'string' : '',
+      );
       return await withTimeout(chosen, schemaTimeoutMs, () => 'string');
     };
     const [keyFormat, valueFormat] = await Promise.all([

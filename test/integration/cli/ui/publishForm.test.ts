@@ -3,6 +3,8 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { mock } from 'node:test';
+import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { sampleTopic } from '../../../../src/client/formats/loadTopicShape.ts';
 import { partitionForKey } from '../../../../src/client/produce/send/partitioner.ts';
 import { eventually } from '../../../conformance/support.ts';
@@ -73,11 +75,18 @@ describe('the Publish form', () => {
 describe('the block of a plain message from Messages', () => {
   const fixture = useFolderFixture();
 
-  for (const [topic, formats] of [
-    ['typed', ['value-format: string']],
-    ['plain', []],
+  beforeEach('treat all messages as those of an application', () => {
+    mock.method(ClusterClient.prototype, 'listOwnRanges', async () => []);
+  });
+
+  afterEach(() => mock.restoreAll());
+
+  for (const [topic, count, formats] of [
+    ['typed', 1, ['value-format: string']],
+    ['typed', 5, ['value-format: string']],
+    ['plain', 1, []],
   ] as const)
-    it(`has ${formats[0] ?? 'no format'} in a ${topic} topic, so that it sends the same bytes`, async () => {
+    it(`has ${formats[0] ?? 'no format'} in a ${topic} topic with ${count} of them, so that it sends the same bytes`, async () => {
       const topics = [{ name: topic, partitions: 1 }];
       const { server, client, profile } = await fixture.startEddy({ topics, schemaRegistryPort: 0 });
       const url = server.schemaRegistry?.url ?? '';
@@ -86,7 +95,9 @@ describe('the block of a plain message from Messages', () => {
         headers: { 'content-type': 'application/json' },
         body: JSON.stringify({ schema: '"int"' }),
       });
-      await client.produce([{ topic, key: Buffer.from('ann'), value: Buffer.from('7') }]);
+      await client.produce(
+        Array(count).fill({ topic, key: Buffer.from('ann'), value: Buffer.from('{"id":7}') }),
+      );
       const { session, getOutput } = (await fixture.open({ ...profile, schemaRegistry: { url } })).openTab();
       await session.receive({ type: 'ready', view: 'messages' });
       const query = { topic, from: { kind: 'earliest' }, partitions: null, uncommitted: false };
