@@ -2,8 +2,10 @@
 // @slow
 
 import assert from 'node:assert/strict';
-import { limitBytes } from './pipelines/pipelineCluster.ts';
-import { type PipelineHistory, playPipeline } from './pipelines/playPipeline.ts';
+import { limitBytes, PipelineCluster } from './pipelines/pipelineCluster.ts';
+import { messageBytes, PipelineProducer } from './pipelines/pipelineProducer.ts';
+import { PipelineStage } from './pipelines/pipelineStage.ts';
+import { fill, type PipelineHistory, playPipeline } from './pipelines/playPipeline.ts';
 
 const firstSeed = Number(process.env.EDDY_SEED ?? 1);
 const seedCount = Number(process.env.EDDY_SEQUENCES ?? 12);
@@ -65,3 +67,30 @@ for (let seed = firstSeed; seed < firstSeed + seedCount; seed++) {
       });
   });
 }
+
+describe('a slow group with two inputs, in a cluster that idle topics have half filled', () => {
+  for (const place of ['in memory', 'on disk'] as const)
+    for (const commitIntervalMs of [5_000, 30_000])
+      it(`lets writes pass ${place} at each commit, every ${commitIntervalMs} ms`, () => {
+        const cluster = new PipelineCluster(place, 1);
+        const idleTopics = ['idle-1', 'idle-2', 'idle-3', 'idle-4'];
+        for (const topic of ['in', 'side', ...idleTopics]) cluster.createTopic(topic);
+        for (const topic of idleTopics) fill(cluster, new PipelineProducer(cluster, topic), limitBytes / 8);
+        const stage = new PipelineStage(cluster, {
+          groupId: 'app',
+          routes: [{ input: 'in' }, { input: 'side' }],
+          commitIntervalMs,
+          bytesPerSecond: limitBytes / 512,
+          bufferBytes: 0,
+          sessionTimeoutMs: 1_800_000,
+        });
+        cluster.run(() => stage.hasJoined, 60_000);
+        const [source, side] = [new PipelineProducer(cluster, 'in'), new PipelineProducer(cluster, 'side')];
+        const loadCount = limitBytes / messageBytes;
+        cluster.start(source.send(loadCount, limitBytes));
+        cluster.start(side.send(loadCount / 8, limitBytes));
+        cluster.run(() => source.acknowledgedCount === loadCount, 3_600_000);
+        assert.equal(source.acknowledgedCount, loadCount);
+        assert.ok(source.maxLatencyMs < 3 * commitIntervalMs, `waited ${source.maxLatencyMs} ms`);
+      });
+});

@@ -11,6 +11,8 @@ interface TopicState {
   isLarge: boolean;
   /** Negative after writes that were accepted at the end of their delay. */
   creditBytes: number;
+  /** The size of all backlogs of the group after its last commit of this topic, and after the one before. */
+  groupSizesBytes: { readonly last: number; readonly previous: number };
   /** The first delayed write since the group's last commit. */
   waitStartMs: number | undefined;
   delayedAtMs: number;
@@ -50,6 +52,8 @@ export class BacklogThrottle {
   /** The IDs of all topics, in the order of their first write. */
   readonly #writtenIds = new Set<string>();
   #isNearCeiling = false;
+  /** True if the remaining room is for flushes. A delay then has no bound. */
+  #isRoomReserved = false;
 
   /** @param describe returns the reason for a rejection */
   constructor(describe: (backlog: Backlog) => string) {
@@ -94,16 +98,17 @@ export class BacklogThrottle {
   #updateGrace({ limitBytes, usedBytes }: LimitUsage, now: number): void {
     const backlogs = [...this.#writtenIds].flatMap((topicId) => this.#topics.get(topicId)?.backlog ?? []);
     const flushBytes = limitBytes * flushRatio;
+    this.#isNearCeiling = usedBytes > limitBytes * nearCeilingRatio;
     // A group with several inputs may need the room above the limit to flush its own output.
-    const maxRatio = backlogs.some(({ hasOtherInput }) => hasOtherInput) ? 1 : nearCeilingRatio;
-    this.#isNearCeiling = usedBytes > limitBytes * maxRatio;
+    const mayReadOwnOutput = backlogs.some(({ hasOtherInput }) => hasOtherInput);
+    this.#isRoomReserved = mayReadOwnOutput ? usedBytes > limitBytes : this.#isNearCeiling;
     this.#graceIds.clear();
-    if (usedBytes > limitBytes * nearCeilingRatio) return;
+    if (this.#isNearCeiling) return;
     for (const { backlog, waitStartMs = now } of this.#topics.values()) {
       if (now < waitStartMs + overdueMs || now >= waitStartMs + stuckMs) continue;
       for (const { topic } of listPossibleOutputs(backlog, backlogs, now - waitStartMs - overdueMs))
         this.#graceIds.add(topic.id);
-      if (this.#isNearCeiling || usedBytes > limitBytes * otherGroupsRatio) continue;
+      if (this.#isRoomReserved || usedBytes > limitBytes * otherGroupsRatio) continue;
       // The backlog of another group shrinks without this commit, so it needs less room.
       for (const { topic, sizeBytes, groupId } of backlogs)
         if (groupId !== backlog.groupId && sizeBytes < flushBytes) this.#graceIds.add(topic.id);
@@ -114,12 +119,18 @@ export class BacklogThrottle {
   getDelayMs(topicId: string, now: number): number {
     const state = this.#topics.get(topicId);
     if (!state?.isLarge || this.isStuck(topicId, now) || this.#graceIds.has(topicId)) return 0;
-    if (state.creditBytes > 0 && !this.#isNearCeiling) return 0;
+    if (state.creditBytes > 0 && this.#mayUseCredit(state)) return 0;
     // After a restart, the first write to a stored backlog can be the flush that needs a grace.
     this.#writtenIds.add(topicId);
     state.waitStartMs ??= now;
     state.delayedAtMs = now;
-    return this.#isNearCeiling ? Number.POSITIVE_INFINITY : maxDelayMs;
+    return this.#isRoomReserved ? Number.POSITIVE_INFINITY : maxDelayMs;
+  }
+
+  /** A group that only moves messages to its own output frees no room, although it commits its input. */
+  #mayUseCredit({ backlog, groupSizesBytes }: TopicState): boolean {
+    if (this.#isNearCeiling) return false;
+    return !this.#isRoomReserved || backlog.groupSizeBytes < groupSizesBytes.previous;
   }
 
   /** Returns true if the topic's writes must be rejected until its group commits. */
@@ -167,6 +178,7 @@ function createState(backlog: Backlog): TopicState {
     backlog,
     isLarge: true,
     creditBytes: 0,
+    groupSizesBytes: { last: backlog.groupSizeBytes, previous: 0 },
     waitStartMs: undefined,
     delayedAtMs: Number.NEGATIVE_INFINITY,
     isRejected: false,
@@ -186,6 +198,7 @@ function updateState(state: TopicState, next: Backlog | undefined): void {
   if (hasCommitted(state, next)) {
     const freedBytes = Math.max(0, previous.sizeBytes - (next?.sizeBytes ?? 0));
     state.creditBytes = Math.min(state.creditBytes, 0) + freedBytes * creditRatio;
+    state.groupSizesBytes = { last: next?.groupSizeBytes ?? 0, previous: state.groupSizesBytes.last };
     state.isRejected = false;
   }
   state.isLarge = next !== undefined && exceedsShare(next);

@@ -10,6 +10,8 @@ export interface Backlog {
   /** The group that is furthest behind. Undefined while a coordinator is unavailable. */
   readonly groupId: string | undefined;
   readonly sizeBytes: number;
+  /** The size that the limit spares in all topics in which the group is behind. */
+  readonly groupSizeBytes: number;
   readonly shareBytes: number;
   /**
    * Changes with each commit of the slowest group, also with a first one that equals its fetch offset.
@@ -47,12 +49,14 @@ export function measureBacklogs(
 ): Backlogs {
   const sizesBytes = new Map<string, number>();
   const retainedBytes = new Map<string, number>();
+  const getSparedBytes = (topic: MeasuredTopic): number =>
+    topic.isTrimmable ? (sizesBytes.get(topic.id) ?? 0) : topic.sizeBytes;
   let totalBytes = 0;
   for (const topic of topics.filter(({ leaders }) => leaders.some((leader) => positions.has(leader)))) {
     const sizeBytes = measureBacklog(topic, positions);
     sizesBytes.set(topic.id, sizeBytes);
     if (!topic.isTrimmable) retainedBytes.set(topic.id, topic.sizeBytes - sizeBytes);
-    totalBytes += topic.isTrimmable ? sizeBytes : topic.sizeBytes;
+    totalBytes += getSparedBytes(topic);
   }
   const deletableBytes = topics.reduce((sum, topic) => sum + measureDeletableBytes(topic, sizesBytes, 0), 0);
   const backlogs: Backlog[] = [];
@@ -75,8 +79,19 @@ export function measureBacklogs(
     const positionKey = isKnown
       ? topic.leaders.map((leader) => toKey(positions.get(leader))).join()
       : undefined;
-    const hasOtherInput = topics.some((other) => other !== topic && isBehind(groupId, other, positions));
-    backlogs.push({ topic, groupId, sizeBytes, shareBytes, positionKey, isRepartition, hasOtherInput });
+    const others = topics.filter((other) => other !== topic && isBehind(groupId, other, positions));
+    const groupSizeBytes = [topic, ...others].reduce((sum, input) => sum + getSparedBytes(input), 0);
+    const hasOtherInput = others.length > 0;
+    backlogs.push({
+      topic,
+      groupId,
+      sizeBytes,
+      groupSizeBytes,
+      shareBytes,
+      positionKey,
+      isRepartition,
+      hasOtherInput,
+    });
   }
   return { totalBytes, retainedBytes, byTopic: backlogs };
 }

@@ -178,7 +178,7 @@ function planReader(groupId: string, input: string, sessionTimeoutMs: number): S
   };
 }
 
-function fill(cluster: PipelineCluster, producer: PipelineProducer, bytes: number): void {
+export function fill(cluster: PipelineCluster, producer: PipelineProducer, bytes: number): void {
   cluster.start(producer.send(bytes / messageBytes, mebibyte));
   cluster.run(() => producer.acknowledgedCount === bytes / messageBytes, 600_000);
 }

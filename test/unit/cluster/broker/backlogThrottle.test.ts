@@ -10,6 +10,7 @@ describe('the grace of a late group', () => {
   let sizesBytes: Record<string, number>;
   let usedBytes: number;
   let now: number;
+  let commitCount: number;
 
   /** Measures after the given time, and returns the topics that accept a write immediately. */
   function listWritableAfter(seconds: number): string[] {
@@ -19,8 +20,9 @@ describe('the grace of a late group', () => {
         topic: { id: name, name } as MeasuredTopic,
         groupId: name === 'downstream' ? 'other' : 'app',
         sizeBytes,
+        groupSizeBytes: Object.values(sizesBytes).reduce((sum, size) => sum + size),
         shareBytes: name === 'downstream' ? 100 : 250,
-        positionKey: name === 'downstream' ? String(now) : '0',
+        positionKey: name === 'downstream' ? String(now) : String(commitCount),
         isRepartition: name === 'repartition',
         hasOtherInput: 'repartition' in sizesBytes || 'retries' in sizesBytes,
       }),
@@ -40,6 +42,7 @@ describe('the grace of a late group', () => {
     throttle = new BacklogThrottle(() => 'stuck');
     usedBytes = limitBytes;
     now = 0;
+    commitCount = 0;
   });
 
   it('starts after the commit interval with the topic whose first write is latest, and extends', () => {
@@ -63,6 +66,20 @@ describe('the grace of a late group', () => {
     usedBytes = limitBytes + 1;
     assert.deepEqual(listWritableAfter(1), []);
     assert.equal(throttle.getDelayMs('input', now), Number.POSITIVE_INFINITY);
+  });
+
+  it('leaves that room to an input only while the commits reduce the total backlog', () => {
+    usedBytes = limitBytes + 1;
+    start({ input: 700, retries: 300 });
+    const commit = (nextSizesBytes: Record<string, number>): string[] => {
+      sizesBytes = nextSizesBytes;
+      commitCount++;
+      return listWritableAfter(5);
+    };
+    assert.deepEqual(commit({ input: 600, retries: 400 }), []);
+    assert.deepEqual(commit({ input: 500, retries: 400 }), ['input']);
+    usedBytes = 1_190;
+    assert.deepEqual(listWritableAfter(1), []);
   });
 
   it('reaches a stored topic whose first write since a restart is still waiting', () => {
