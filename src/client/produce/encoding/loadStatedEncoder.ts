@@ -35,7 +35,8 @@ export async function loadStatedEncoder(
   }
   let { origin } = requested;
   if (omitsId && origin.type !== 'subject') origin = { type: 'file', path: origin.path };
-  const registry = omitsId ? undefined : target.registry;
+  // Without a registry, only the file in `.eddy/schemas.json` can take the place of a subject.
+  const registry = omitsId && origin.type === 'subject' ? undefined : target.registry;
   const loaded = await loadEncoder({ ...requested, origin, topic, side }, { ...target, registry });
   if (omitsId && loaded.failure?.cause === 'noRegistry') {
     const text = l10n.t('Omitting the schema ID requires a schema file, but this line states a subject.');

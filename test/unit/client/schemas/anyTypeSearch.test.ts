@@ -4,6 +4,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { englishLocalizer as l10n } from '../../../../src/base/localizer.ts';
+import { loadStatedEncoder } from '../../../../src/client/produce/encoding/loadStatedEncoder.ts';
 import { loadEncoder } from '../../../../src/client/schemas/encoder.ts';
 import type { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
 import { SchemaCache, type SchemaLookup } from '../../../../src/client/schemas/schemaCache.ts';
@@ -96,6 +97,16 @@ describe('the search for the type of an Any', () => {
       assert.equal(await readWithFile(), paidJson);
     });
   }
+
+  it('searches the registry for the file that a line states, also without a schema ID', async () => {
+    mock.schemas.push(stored('payments-value', 2, paid));
+    const stated = { side: 'value', format: 'protobuf', schema: 'events/envelope.proto' } as const;
+    const target = { topic: 'events', registry, choices: noChoices, folder: root, root, l10n };
+    const { schema } = await loadStatedEncoder(stated, undefined, target, true);
+    const result = schema?.encode(paidJson);
+    assert.ok(result !== undefined && result.problems === undefined);
+    assert.deepEqual(Buffer.from(result.bytes), paidBytes);
+  });
 
   it('searches protoPaths for a schema from the registry', async () => {
     await write('vendor/paid.proto', paid);
