@@ -45,8 +45,8 @@ function toOptionError(
   side: RecordSide,
   { message, toRegister }: EncoderFailure,
 ): OptionError {
-  const hasOnlyMessage = options[`${side}-schema`] === undefined && options[`${side}-message`] !== undefined;
-  const option = hasOnlyMessage ? 'message' : 'schema';
+  const selectsSchema = (options[`${side}-schema`] ?? options[`${side}-format`]) !== undefined;
+  const option = selectsSchema ? 'schema' : 'message';
   const remedies = toRegister?.file === undefined ? [] : [omitSchemaId];
   return new OptionError(`${side}-${option}`, escapeUnprintable(message), ...remedies);
 }

@@ -269,9 +269,10 @@ describe('eddy publish in a project', () => {
   it('names the message option in an error, if no option selects a schema', async () => {
     const options = { 'value-message': 'Refund' };
     await assert.rejects(encode('other', options, listedRegistry), { message: /^--value-message: / });
-    await assert.rejects(encode('other', { ...options, 'value-schema': 'missing' }, listedRegistry), {
-      message: /^--value-schema: /,
-    });
+    for (const selected of [{ 'value-schema': 'missing' }, { 'value-format': 'protobuf(missing.proto)' }])
+      await assert.rejects(encode('other', { ...options, ...selected }, listedRegistry), {
+        message: /^--value-schema: /,
+      });
   });
 
   it('does not report a failure of the registry as a usage error', async () => {
