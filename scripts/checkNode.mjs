@@ -4,7 +4,7 @@
  */
 if (!process.features.typescript || import.meta.main === undefined) {
   console.error(
-    `Eddy's scripts cannot run on Node.js ${process.versions.node}. They use the Node.js 24 that "npm ci" installs.\n` +
+    `Eddy's scripts cannot run on Node.js ${process.versions.node}. They use the Node.js that "npm ci" installs.\n` +
       'Run "npm ci" with Node.js 20.12 or later, and without --ignore-scripts or --omit=dev.',
   );
   process.exit(1);

@@ -1,4 +1,4 @@
 /** Fixes the seed of property tests, so that they never fail by chance. `EDDY_SEED=N` selects other cases. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: Number(process.env.EDDY_SEED ?? 1) });

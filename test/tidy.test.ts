@@ -20,6 +20,7 @@ import {
   findLongFunctions,
   findLowTestTimeouts,
   findMissingHeader,
+  findUnawaitedProperties,
   findUndeclaredState,
   findWideComments,
 } from './tidyRules.ts';
@@ -64,6 +65,7 @@ describe('project code rules', () => {
       rule: findLowTestTimeouts,
       paths: /^test\/(?!tidy\.test)/,
     },
+    { name: 'tests await their properties', rule: findUnawaitedProperties, paths: /^test\/(?!tidy\.test)/ },
   ];
   for (const { name, rule, paths } of rules) {
     it(name, () => {
@@ -233,6 +235,11 @@ describe('violations of the code rules', () => {
   ]) {
     itReports(`reports a low test timeout: ${text}`, findLowTestTimeouts('test/a.test.ts', text));
   }
+
+  itReports(
+    'reports a property without await',
+    findUnawaitedProperties('test/a.test.ts', 'fc.assert(rule);'),
+  );
 
   it('accepts a test timeout that is higher or off, and the timeout of a signal', () => {
     const text = 'this.timeout(300_000); this.timeout(0); AbortSignal.timeout(10);';

@@ -404,6 +404,10 @@ export const findLowTestTimeouts: Rule = (path, text) => {
   });
 };
 
+/** Without `await`, a test passes before its property has run. */
+export const findUnawaitedProperties: Rule = (path, text) =>
+  /(?<!await )\b(?:fc|fastCheck)\.assert\(/.test(text) ? [`${path} does not await a property`] : [];
+
 export const findMissingHeader: Rule = (path, text) =>
   /^(?:#!.*\n)?(?:\/\*\*|\/\/)/.test(text) ? [] : [`${path} has no header comment`];
 

@@ -28,6 +28,9 @@ const install = [
   '--loglevel=error',
 ];
 
+// Node 26 needs libatomic, which a minimal Linux with an older Node can lack.
+const nodeWithoutLibatomic = 'node@24.18.1';
+
 if (isNpm && !isGitDependency) {
   installTools(process.execPath);
   const nodePath = installNode();
@@ -45,6 +48,12 @@ function installNode() {
   const pinnedPath = resolve('node_modules/node/bin/node');
   // An installed Node may be running this script, and Windows cannot replace a running program.
   if (!existsSync(pinnedPath)) runNpm(process.execPath, ['rebuild', 'node']);
+  if (existsSync(pinnedPath) && spawnSync(pinnedPath, ['--version']).status !== 0) {
+    console.warn(`The pinned Node.js does not start here. Eddy's scripts will use ${nodeWithoutLibatomic}.`);
+    install.push(nodeWithoutLibatomic);
+    installTools(process.execPath);
+    runNpm(process.execPath, ['rebuild', 'node']);
+  }
   if (existsSync(pinnedPath)) return pinnedPath;
   const version = process.versions.node;
   // The scripts use `import.meta.main`, which Node 24.2 added.

@@ -233,16 +233,7 @@ export type ConfigSource =
   | 'unknown';
 
 export type ConfigType =
-  | 'boolean'
-  | 'string'
-  | 'int'
-  | 'short'
-  | 'long'
-  | 'double'
-  | 'list'
-  | 'class'
-  | 'password'
-  | 'unknown';
+  'boolean' | 'string' | 'int' | 'short' | 'long' | 'double' | 'list' | 'class' | 'password' | 'unknown';
 
 export interface ConfigSynonym {
   readonly name: string;

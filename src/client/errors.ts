@@ -52,14 +52,7 @@ export function localError(name: LocalErrorName, message: string, cause?: unknow
 
 /** Kafka's ACL operations. The first four imply `Describe`, and `AlterConfigs` implies `DescribeConfigs`. */
 export type Operation =
-  | 'Read'
-  | 'Write'
-  | 'Delete'
-  | 'Alter'
-  | 'Create'
-  | 'Describe'
-  | 'AlterConfigs'
-  | 'DescribeConfigs';
+  'Read' | 'Write' | 'Delete' | 'Alter' | 'Create' | 'Describe' | 'AlterConfigs' | 'DescribeConfigs';
 
 /**
  * The permission that a request requires. The resource is the topic, group or transactional ID. If none of

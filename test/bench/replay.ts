@@ -45,7 +45,7 @@ function createFrameCounter(): (chunk: Buffer) => number {
   let remainingBytes = 0;
   return (chunk) => {
     let ended = 0;
-    for (let offset = 0; offset < chunk.length; ) {
+    for (let offset = 0; offset < chunk.length;) {
       if (lengthBytes < 4) {
         length = length * 256 + (chunk[offset] ?? 0);
         offset += 1;

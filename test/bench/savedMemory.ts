@@ -63,7 +63,7 @@ async function fill(port: number, mebibytes: number): Promise<void> {
   const bootstrap = `127.0.0.1:${port}`;
   const record = { key: null, value: Buffer.alloc(1_000, 'x'), timestamp: Date.now() };
   const records = encodeBatch({ records: Array.from({ length: 1_000 }, () => record) });
-  for (let sent = 0; sent * records.length < mebibytes * 1024 * 1024; ) {
+  for (let sent = 0; sent * records.length < mebibytes * 1024 * 1024;) {
     const index = sent % partitions;
     const metadata = await requestOnce(bootstrap, metadataApi, 12, {
       topics: [{ name: topic, topicId: zeroUuid }],

@@ -1,5 +1,5 @@
 /** Runs generated sequences of a user's steps, and checks after each step that no state is left over or lost. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { listSeeds } from './sequences/listSeeds.ts';
 import { runSequence } from './sequences/runSequence.ts';
 import { sequences } from './sequences/steps.ts';
@@ -14,11 +14,11 @@ const shrinks = EDDY_SHRINK === '1';
 describe('sequences of steps in the dashboard', function () {
   this.timeout(shrinks ? 0 : 300_000);
   const bed = new TestBed();
-  const property = fc.asyncProperty(sequences, (commands) => runSequence(bed, commands));
+  const property = fc.property(sequences, (commands) => runSequence(bed, commands));
 
   for (const seed of listSeeds(quickSeeds)) {
     it(`keeps the invariants with seed ${seed}`, async () => {
-      await fc.assert(property, { seed, numRuns: 1, unbiased: true, endOnFailure: !shrinks });
+      await fc.assert(property, { seed, numRuns: 1, plugins: [fc.unbiased()], endOnFailure: !shrinks });
     });
   }
 });

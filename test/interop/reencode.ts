@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type AnyStruct, encodeMessage, type Message } from '../../src/formats/protocol/schema.ts';
 import { waitForProcess } from '../conformance/deadline.ts';
 import { arbitraryFields } from '../unit/formats/protocol/arbitraries.ts';
@@ -30,7 +30,7 @@ export async function reencodeWithKafka(
   classPath: string,
   report: (difference: string) => void,
 ): Promise<number> {
-  const encodings = messages.flatMap(sampleEncodings);
+  const encodings = (await Promise.all(messages.map(sampleEncodings))).flat();
   const java = spawn('java', ['-cp', classPath, join(import.meta.dirname, 'Reencode.java')], {
     stdio: ['pipe', 'pipe', 'inherit'],
   });
@@ -47,10 +47,10 @@ export async function reencodeWithKafka(
   return encodings.length;
 }
 
-function sampleEncodings(message: Message<AnyStruct>): readonly Encoding[] {
+async function sampleEncodings(message: Message<AnyStruct>): Promise<readonly Encoding[]> {
   const encodings: Encoding[] = [];
   for (let version = message.minVersion; version <= message.maxVersion; version++) {
-    for (const value of fc.sample(arbitraryFields(message.struct.fields, version), samples)) {
+    for (const value of await fc.sample(arbitraryFields(message.struct.fields, version), samples)) {
       const bytes = Buffer.concat(encodeMessage(message, version, value));
       encodings.push({ message, version, hex: `=${bytes.toString('hex')}` });
     }

@@ -65,6 +65,7 @@ export async function findMutants(file: string, source: string): Promise<readonl
     [{ name: file, content: source, mutate: true }],
     {
       plugins: null,
+      legacyDecorators: false,
       // Stryker still lists an excluded mutant, but it does not spend time on inserting it into the code.
       excludedMutations: [...usedMutators, ...unusedMutators],
       // An ignorer receives every node of the syntax tree.

@@ -11,7 +11,7 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import kafkajs from 'kafkajs';
 import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
 import { type CliResult, waitForResult } from '../conformance/eddy/waitForResult.ts';
@@ -113,7 +113,7 @@ describe(`a copy between two clusters, with seed ${seed}`, () => {
   }
 
   it('keeps the messages, and reports counts that enclose the truth', async () => {
-    const [{ prices, disconnects, lostResponses, compression } = assert.fail()] = fc.sample(scenario, {
+    const [{ prices, disconnects, lostResponses, compression } = assert.fail()] = await fc.sample(scenario, {
       seed,
       numRuns: 1,
     });

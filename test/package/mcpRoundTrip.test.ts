@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
 import type { MessageToSend } from '../../src/formats/messages/message.ts';
@@ -52,7 +52,7 @@ async function readMessages(topic: string, options = {}) {
 
 async function joinParts(topic: string, field: string): Promise<string> {
   let text = '';
-  for (let start: number | undefined = 0; start !== undefined; ) {
+  for (let start: number | undefined = 0; start !== undefined;) {
     const result = await mcp.call('read', { topic, partition: 0, part: { offset: 0, field, start } });
     assert.doesNotMatch(result.untrustedPart, /\p{Surrogate}/u);
     text += result.untrustedPart;
@@ -129,7 +129,7 @@ function testRoundTrip(): void {
         'bytes',
       );
       const records = fc.array(anyRecord, { minLength: 8, maxLength: 8 });
-      const property = fc.asyncProperty(records, format, format, async (sent, keyFormat, valueFormat) => {
+      const property = fc.property(records, format, format, async (sent, keyFormat, valueFormat) => {
         const messages = await readMessages(await fillTopic(sent), { keyFormat, valueFormat });
         // The topic has a schema, which must not be applied to these messages.
         await mcp.call('publish', { topic: 'users', messages });

@@ -20,12 +20,7 @@ export interface Job {
 }
 
 export type Suite =
-  | (typeof quickSuites | typeof slowSuites)[number]
-  | 'soak'
-  | 'oldest'
-  | 'build'
-  | 'interop'
-  | 'wine';
+  (typeof quickSuites | typeof slowSuites)[number] | 'soak' | 'oldest' | 'build' | 'interop' | 'wine';
 
 /** The suites of `npm test`, which omits their slow files. They need no browser and download nothing. */
 const quickSuites = [

@@ -79,7 +79,7 @@ class Load {
   /** Writes messages, and checks after each request that the newest `retainedCount` ones remain. */
   write(count: number, retainedCount: number): void {
     const logs = this.#listLogs();
-    for (const end = this.#writtenCount + count; this.#writtenCount < end; ) {
+    for (const end = this.#writtenCount + count; this.#writtenCount < end;) {
       this.#produce(new Set(Array.from({ length: 20 }, () => this.#pickPartition())));
       this.#finishWrites();
       for (const [index, log] of logs.entries()) {

@@ -83,7 +83,7 @@ export class LimitedCluster {
 
   /** Writes batches of random sizes, and returns the reason of the first rejection. */
   write(topic: string, mebibytes: number, maxBatchBytes = 250_000): string | undefined {
-    for (let leftBytes = mebibytes * mebibyte; leftBytes > 0; ) {
+    for (let leftBytes = mebibytes * mebibyte; leftBytes > 0;) {
       const value = 'x'.repeat(Math.floor(maxBatchBytes * (0.4 + 0.6 * this.random())));
       leftBytes -= value.length;
       const body = produceBody(topic, createBatch([value], this.test.now, {}, String(this.#nextKey++)));

@@ -92,7 +92,7 @@ export class RawClient {
   /** Returns all committed records as `offset:value`. */
   async read(topic: string, partition = 0, from = 0): Promise<readonly string[]> {
     const values: string[] = [];
-    for (let offset = from; ; ) {
+    for (let offset = from; ;) {
       const fetched = await until(`records of ${topic}`, () => this.#fetch(topic, partition, offset));
       const records = fetched.records ?? Buffer.alloc(0);
       for (const position of batchPositions(records)) {

@@ -2,8 +2,7 @@
 import type { ClusterEvent } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 export type EventLinkTarget =
-  | { readonly view: 'groups'; readonly group: string }
-  | { readonly view: 'messages'; readonly topic: string };
+  { readonly view: 'groups'; readonly group: string } | { readonly view: 'messages'; readonly topic: string };
 
 /**
  * Returns undefined if the event needs no link: its topic or group was deleted, or it concerns a broker,

@@ -30,7 +30,7 @@ export function isGenerated(text: string): boolean {
 /** Returns true if more than half of the text is in very long lines of code. */
 function isMinified(text: string): boolean {
   let longLinesLength = 0;
-  for (let start = 0; start < text.length; ) {
+  for (let start = 0; start < text.length;) {
     const next = text.indexOf('\n', start);
     const end = next === -1 ? text.length : next;
     if (end - start > maxLineLength && removeStrings(text.slice(start, end)).length > maxLineLength)

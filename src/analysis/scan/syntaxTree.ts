@@ -29,14 +29,4 @@ export const nodeRowLength = 5;
 
 /** The grammars of the tree-sitter parsers that `workspace/analysis/grammars.ts` can load. */
 export type GrammarName =
-  | 'c-sharp'
-  | 'go'
-  | 'java'
-  | 'kotlin'
-  | 'php'
-  | 'python'
-  | 'ruby'
-  | 'rust'
-  | 'scala'
-  | 'tsx'
-  | 'typescript';
+  'c-sharp' | 'go' | 'java' | 'kotlin' | 'php' | 'python' | 'ruby' | 'rust' | 'scala' | 'tsx' | 'typescript';

@@ -45,7 +45,7 @@ export async function deliverSlice(
   let sizeBytes = 0;
   let isFull = false;
   const cursors = positions.map((position) => ({ position, deliveredUntil: position.offset }));
-  for (let active = cursors; active.length > 0 && !isFull; ) {
+  for (let active = cursors; active.length > 0 && !isFull;) {
     const remaining: DeliveryCursor[] = [];
     for (const cursor of active) {
       if (isFull) break;

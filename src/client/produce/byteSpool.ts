@@ -49,7 +49,7 @@ export class ByteSpool implements Iterable<Buffer> {
     if (memoryStart >= 0) return Buffer.concat(this.#blocks, memoryStart + sizeBytes).subarray(memoryStart);
     if (this.#descriptor === undefined) throw new Error('The temporary file of the input is closed.');
     const bytes = Buffer.allocUnsafe(sizeBytes);
-    for (let filled = 0; filled < sizeBytes; ) {
+    for (let filled = 0; filled < sizeBytes;) {
       const length = readSync(this.#descriptor, bytes, filled, sizeBytes - filled, position + filled);
       if (length === 0) throw new Error('The temporary file of the input was truncated.');
       filled += length;

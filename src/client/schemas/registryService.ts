@@ -100,12 +100,7 @@ export interface SubjectVersion extends Omit<RegisteredSchema, 'alternative' | '
 
 /** `unauthorized` is a rejected login. `forbidden` denies only one resource. */
 export type RegistryFailure =
-  | 'unreachable'
-  | 'unauthorized'
-  | 'forbidden'
-  | 'readOnly'
-  | 'incompatible'
-  | 'rejected';
+  'unreachable' | 'unauthorized' | 'forbidden' | 'readOnly' | 'incompatible' | 'rejected';
 
 export class RegistryError extends Error {
   override readonly name = 'RegistryError';

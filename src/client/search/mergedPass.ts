@@ -130,7 +130,7 @@ export class MergedPass {
   async #test(candidates: readonly StoredRecord[]): Promise<void> {
     this.#isTesting = true;
     let sliceEnd = performance.now() + sliceMs;
-    for (let start = 0; start < candidates.length && this.#isRunning(); ) {
+    for (let start = 0; start < candidates.length && this.#isRunning();) {
       const chunk = sliceChunk(candidates, start);
       start += chunk.length;
       await this.#testChunk(chunk);

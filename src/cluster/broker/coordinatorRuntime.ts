@@ -184,7 +184,7 @@ export class CoordinatorRuntime<Shard extends CoordinatorShard> {
 }
 
 function replayLog({ log }: Partition, shard: CoordinatorShard): void {
-  for (let offset = log.logStartOffset; offset < log.logEndOffset; ) {
+  for (let offset = log.logStartOffset; offset < log.logEndOffset;) {
     const read = log.read(offset, loadChunkBytes, log.logEndOffset, true);
     for (const buffer of read.records) {
       for (let position = 0; position < buffer.length; position += readBatchSize(buffer, position))

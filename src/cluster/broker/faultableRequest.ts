@@ -14,8 +14,7 @@ import { handleAuthorized } from './security/handleAuthorized.ts';
 type Request = Decoded<Api['request']>;
 type Respond = (response: Encodable<Api['response']> | undefined) => void;
 type TopicItem =
-  | string
-  | { readonly name?: string | null; readonly topic?: string; readonly topicId?: string };
+  string | { readonly name?: string | null; readonly topic?: string; readonly topicId?: string };
 type Lists = Readonly<Record<string, readonly TopicItem[] | null | undefined>>;
 
 /** The fields that name a group, across the APIs and their versions. */

@@ -7,14 +7,7 @@ import { isPracticeClientId } from '../../base/kafka/practiceClientId.ts';
  * Python and .NET. `python` is kafka-python and aiokafka, which share the names of their settings.
  */
 export type ClientFamily =
-  | 'java'
-  | 'librdkafka'
-  | 'kafkajs'
-  | 'platformatic'
-  | 'python'
-  | 'go'
-  | 'eddy'
-  | 'unknown';
+  'java' | 'librdkafka' | 'kafkajs' | 'platformatic' | 'python' | 'go' | 'eddy' | 'unknown';
 
 /** A family, or a library or framework of a family that has its own names for settings. */
 export type ClientLibrary = ClientFamily | 'nestjs' | 'faust' | 'franz-go' | 'kafka-go' | 'sarama';

@@ -162,11 +162,7 @@ export type NodeRequest =
 
 /** The reason why a broker was fenced or is no longer a partition's leader. */
 export type BrokerAbsenceReason =
-  | 'shuttingDown'
-  | 'heartbeatTimeout'
-  | 'restarted'
-  | 'unregistered'
-  | 'leadershipMoved';
+  'shuttingDown' | 'heartbeatTimeout' | 'restarted' | 'unregistered' | 'leadershipMoved';
 
 /** The reason for a leader change: the previous leader is unavailable, or the preferred replica took over. */
 export type LeaderChangeReason = BrokerAbsenceReason | 'preferred';

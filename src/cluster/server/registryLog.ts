@@ -206,7 +206,7 @@ export class RegistryLog {
       this.#store = new RegistryStore(this.#host.minSchemaId);
       this.#position = { leaderEpoch, offset: 0 };
     }
-    for (let offset = Math.max(this.#position.offset, log.logStartOffset); offset < highWatermark; ) {
+    for (let offset = Math.max(this.#position.offset, log.logStartOffset); offset < highWatermark;) {
       const { records, nextOffset } = log.read(offset, maxReadBytes, highWatermark, true);
       if (records.length === 0) break;
       for (const batches of records) this.#replay(batches, this.#store);

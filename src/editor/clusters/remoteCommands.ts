@@ -155,7 +155,7 @@ async function promptAndTest(
     const others = clusters.choices.all.filter(({ id }) => id !== initialDraft.saved.id);
     return findClusters(name, others).length > 0;
   };
-  for (let current: ClusterDraft = { ...initialDraft, isNameTaken }; ; ) {
+  for (let current: ClusterDraft = { ...initialDraft, isNameTaken }; ;) {
     const draft = await wizard(current, isNew, vscode.l10n);
     if (draft === undefined) return undefined;
     const { failed, text } = await runTest(draft.saved, draft);

@@ -28,7 +28,7 @@ export async function editConfigs(
   l10n: FormattingLocalizer,
 ): Promise<void> {
   const fullTitle = appendClusterName(title, profile, l10n);
-  for (let lastName: string | undefined; ; ) {
+  for (let lastName: string | undefined; ;) {
     const entries = await loadForPrompt(owner.read(admin, { documentation: true }));
     if (entries === undefined) return;
     const selected = await pickConfig(entries, owner, { title: fullTitle, last: lastName }, l10n);

@@ -11,8 +11,7 @@ import { readRowFile } from '../../services/run/rowFile.ts';
 import { getFileAccess } from '../schemas/encoders.ts';
 
 type RowSummary =
-  | { readonly count: number; readonly columns: readonly string[] }
-  | { readonly failure: string };
+  { readonly count: number; readonly columns: readonly string[] } | { readonly failure: string };
 
 export class RowFileCache implements vscode.Disposable {
   readonly #cache = new Map<string, { readonly stamp: string; readonly summary: Promise<RowSummary> }>();

@@ -47,7 +47,7 @@ function decompressBlock(source: Buffer, origin: number, output: WindowOutput): 
   const end = output.length + preamble.length;
   // Each block has its own window, so a copy must not reach into the previous block.
   const start = output.length;
-  for (let position = preamble.next; position < source.length; ) {
+  for (let position = preamble.next; position < source.length;) {
     const tag = source[position] ?? 0;
     if ((tag & 3) === 0) {
       const extraBytes = Math.max(0, (tag >> 2) - 59);
@@ -109,7 +109,7 @@ function pushLiteral(target: number[], source: Buffer, start: number, end: numbe
 /** Reads the block's uncompressed length, a varint of up to 32 bits. */
 function readLength(source: Buffer): { readonly length: number; readonly next: number } {
   let length = 0;
-  for (let next = 0; next < 5; ) {
+  for (let next = 0; next < 5;) {
     const byte = source[next];
     if (byte === undefined) break;
     length += (byte & 127) * 2 ** (7 * next++);

@@ -217,7 +217,7 @@ function parseConsumer(source: string): ConsumerBlock {
   const properties: BlockProperty[] = [];
   const pragmas: Pragma[] = [];
   const headerEnd = lineEnd(source, 0);
-  for (let at = afterLine(source, headerEnd); at < source.length; ) {
+  for (let at = afterLine(source, headerEnd); at < source.length;) {
     const end = lineEnd(source, at);
     if (startsWith(commentOrBlankLine, source, at)) {
       addPragma(pragmas, source, at, end);

@@ -247,8 +247,7 @@ function unopenedCallProblems(text: string, from: number, to: number): readonly 
 }
 
 type ReadCallResult =
-  | { readonly call: TemplateCall }
-  | { readonly problems: readonly KafkaFileProblem[]; readonly end: number };
+  { readonly call: TemplateCall } | { readonly problems: readonly KafkaFileProblem[]; readonly end: number };
 
 const functionName = /([a-z]\w*)\.([a-zA-Z]\w*)/y;
 

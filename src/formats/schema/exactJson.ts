@@ -55,13 +55,7 @@ export interface JsonMember {
 
 /** JSON as plain values. An object may have an own property named `__proto__`. */
 export type JsonValue =
-  | null
-  | boolean
-  | number
-  | bigint
-  | string
-  | readonly JsonValue[]
-  | { readonly [name: string]: JsonValue };
+  null | boolean | number | bigint | string | readonly JsonValue[] | { readonly [name: string]: JsonValue };
 
 export type ParsedJson =
   | { readonly node: JsonNode; readonly problem?: undefined }

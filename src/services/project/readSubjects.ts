@@ -67,7 +67,7 @@ export async function readSubjects(
     subjects.set(subject, { versions, matches, config });
   }
 
-  for (let pending = names; pending.length > 0; ) {
+  for (let pending = names; pending.length > 0;) {
     await mapConcurrently(pending, maxConcurrentSubjects, (subject) =>
       readSubject(subject).catch((error: Error) => {
         failed.add(subject);

@@ -27,8 +27,7 @@ interface FileRows extends Iterable<FileRow> {
 }
 
 export type RowFile =
-  | { readonly rows: FileRows; readonly columns: readonly string[] }
-  | { readonly failure: string };
+  { readonly rows: FileRows; readonly columns: readonly string[] } | { readonly failure: string };
 
 export interface FileAccess {
   /** The base folder for relative paths. */

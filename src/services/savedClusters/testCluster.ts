@@ -13,8 +13,7 @@ import {
 import { RegistryClient } from '../../client/schemas/registryClient.ts';
 
 export type CertificateResult =
-  | CertificateFinding
-  | { readonly kind: 'unreadableFile'; readonly file: string; readonly reason: string };
+  CertificateFinding | { readonly kind: 'unreadableFile'; readonly file: string; readonly reason: string };
 
 export type ConnectionTestResult =
   | ConnectionFinding

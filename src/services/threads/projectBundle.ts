@@ -3,7 +3,7 @@
  * or a Compose file. It is the editor's only access to the brokers' config definitions.
  *
  * Code that needs the Kafka client, such as `prepareCluster`, is not part of it, because the bundle would
- * contain a second copy of the client. For `instanceof`, use the error classes that this file exports.
+ * contain a second copy of the client. Its errors are no instances of the main bundle's classes.
  */
 import type { Localizer } from '../../base/localizer.ts';
 import { validateBrokerConfig, validateTopicConfig } from '../../cluster/server/validateConfigs.ts';
@@ -19,11 +19,8 @@ export { describeComposeSearch, findComposeFiles } from '../project/compose/find
 export { importCompose } from '../project/compose/importCompose.ts';
 export { findExistingFiles, formatProjectFiles, writeProjectFiles } from '../project/compose/initProject.ts';
 export { listServicePorts } from '../project/compose/listServicePorts.ts';
-export { ComposeError } from '../project/compose/projectFolder.ts';
 export { describeAsClusterFile } from '../project/describeAsClusterFile.ts';
 export { formatClusterFile } from '../project/formatClusterFile.ts';
-export { ClusterFileError } from '../project/loadClusterFile.ts';
-export { parseClusterFile } from '../project/parseClusterFile.ts';
 
 export const configChecks = { broker: validateBrokerConfig, topic: validateTopicConfig };
 

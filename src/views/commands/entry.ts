@@ -37,11 +37,7 @@ export interface MenuItem {
 }
 
 type BuiltInMenuId =
-  | 'editor/title'
-  | 'editor/context'
-  | 'explorer/context'
-  | 'view/title'
-  | 'view/item/context';
+  'editor/title' | 'editor/context' | 'explorer/context' | 'view/title' | 'view/item/context';
 type SubmenuId = `eddy.${'topic.more' | 'kafkaFile.more' | 'setup' | 'learning' | 'cluster.data'}`;
 
 export type SubmenuTable = Record<SubmenuId, { readonly label: string; readonly menus: readonly MenuItem[] }>;

@@ -132,8 +132,7 @@ export type FrameUpdate =
 
 /** The position at which the Messages view starts to read a topic. */
 export type MessagesStart =
-  | { readonly partition: number; readonly offset: number }
-  | { readonly time: number };
+  { readonly partition: number; readonly offset: number } | { readonly time: number };
 
 /** The clusters that the user can select. */
 export interface ClusterChoices {

@@ -1,7 +1,7 @@
 /** Runs one sequence with its own clusters, server and browser profile, so that it can be replayed alone. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { capture } from '../controls.ts';
 import { startSwitchableDashboard } from '../switchableDashboard.ts';
 import type { TestBed } from '../testBed.ts';

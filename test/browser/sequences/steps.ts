@@ -1,6 +1,6 @@
 /** The user's steps as fast-check commands. Each step acts on the dashboard and updates the model. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { reach } from '../reach.ts';
 import { compact } from './dashboardPage.ts';
 import { checkInvariants, checkLoaded, checkPublished, type System } from './invariants.ts';

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { readRanges } from '../../../src/client/consume/readRanges.ts';
 import type { RecordToSend, StoredRecord } from '../../../src/formats/messages/message.ts';
@@ -24,10 +24,10 @@ const parts = [
 ];
 
 /** Returns every combination of `parts` as key and value, followed by random messages. */
-function edgeCaseMessages(topic: string, partitions: number): readonly RecordToSend[] {
+async function edgeCaseMessages(topic: string, partitions: number): Promise<readonly RecordToSend[]> {
   const chosen = parts.flatMap((key) => parts.map((value) => ({ key, value, headers: [] })));
   const headers = [null, binary, new Uint8Array(), bytes('a=b=c')].map((value) => ({ key: 'a', value }));
-  const random = fc.sample(anyMessage, 500);
+  const random = await fc.sample(anyMessage, { numRuns: 500 });
   const now = Date.now();
   return [...chosen, { key: binary, value: binary, headers }, ...random].map(
     ({ key, value, headers }, index) => ({
@@ -79,7 +79,7 @@ describe('copying a topic with the CLI', () => {
   it('preserves partitions, bytes, headers, timestamps and order with --keep-partition', async () => {
     const client = openClient(clean);
     const [from, to] = [await createTestTopic(clean, client, 3), await createTestTopic(clean, client, 5)];
-    const sent = edgeCaseMessages(from, 3);
+    const sent = await edgeCaseMessages(from, 3);
     await client.produce(sent);
     const { code, stdout, stderr } = await pipe(
       ['read', from, '--format', 'json'],

@@ -186,7 +186,7 @@ function parseRecords(pairs: string, timestamp: number) {
 /** Fetches all batches from the start of the log to its end. */
 async function fetchRemainingBatches(leader: RawConnection, topic: RawTopic): Promise<readonly Buffer[]> {
   const batches: Buffer[] = [];
-  for (let offset = 0; ; ) {
+  for (let offset = 0; ;) {
     const { records, highWatermark } = await fetchOne(leader, topic, { offset });
     const bytes = records ?? Buffer.alloc(0);
     const fetched = Array.from(batchPositions(bytes), (position) => batchView(bytes, position));

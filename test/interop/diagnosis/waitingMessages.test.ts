@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import kafkajs from 'kafkajs';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { ProgressReader } from '../../../src/client/diagnosis/progressReader.ts';
@@ -166,7 +166,7 @@ describe('the messages that wait for a group', function () {
 
   it('are those that a read_committed consumer then receives', async () => {
     let compactedCount = 0;
-    const property = fc.asyncProperty(fc.array(anyStep, { minLength: 12, maxLength: 24 }), async (steps) => {
+    const property = fc.property(fc.array(anyStep, { minLength: 12, maxLength: 24 }), async (steps) => {
       compactedCount += await check(steps);
     });
     await fc.assert(property, { numRuns: 30, endOnFailure: true });

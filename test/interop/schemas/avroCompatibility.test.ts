@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { findAvroIncompatibilities } from '../../../src/formats/schema/avro/compatibility.ts';
 import { parseAvroSchema } from '../../../src/formats/schema/avro/parseSchema.ts';
 import { splitLines } from '../clients/command.ts';
@@ -19,7 +19,7 @@ describe('compatibility of Avro schemas', function () {
   this.timeout(300_000);
 
   it('matches the results of Apache Avro', async () => {
-    const pairs = fc.sample(fc.gen(), samples).map((random) => {
+    const pairs = (await fc.sample(fc.gen(), samples)).map((random) => {
       const { reader, writer } = randomPair(random);
       return [JSON.stringify(reader), JSON.stringify(writer)] as const;
     });

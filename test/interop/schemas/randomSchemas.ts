@@ -2,7 +2,8 @@
  * Generates pairs of Avro reader and writer schemas. The reader schema is the writer schema with a few
  * changes.
  */
-import fc, { type GeneratorValue } from 'fast-check';
+import type { GeneratorValue } from 'fast-check';
+import * as fc from 'fast-check';
 
 type Json = string | readonly Json[] | { readonly [name: string]: unknown };
 

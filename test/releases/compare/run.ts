@@ -50,10 +50,8 @@ try {
 async function compareBuilds(oldBuild: Build, newBuild: Build): Promise<void> {
   const numbersByVerdict = new Map<string, number[]>();
   const selected = options.only?.split(',').map(Number);
-  for (const [number, situation] of generateSituations(
-    Number(options.seed),
-    Number(options.count),
-  ).entries()) {
+  const situations = await generateSituations(Number(options.seed), Number(options.count));
+  for (const [number, situation] of situations.entries()) {
     if (selected?.includes(number) === false) continue;
     const topic = `items${number}`;
     const [before, after] = await Promise.all([

@@ -1,5 +1,5 @@
 /** Generates the situations of the comparison. The same seed gives the same situations. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type InputPlan, type LayoutName, layoutNames } from './inputs.ts';
 import type { TopicPlan } from './topics.ts';
 
@@ -87,6 +87,6 @@ const situation: fc.Arbitrary<Situation> = fc.oneof(
   },
 );
 
-export function generateSituations(seed: number, count: number): readonly Situation[] {
-  return fc.sample(situation, { seed, numRuns: count, unbiased: true });
+export function generateSituations(seed: number, count: number): Promise<readonly Situation[]> {
+  return fc.sample<Situation>(situation, { seed, numRuns: count, plugins: [fc.unbiased()] });
 }

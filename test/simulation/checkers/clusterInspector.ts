@@ -107,7 +107,7 @@ export class ClusterInspector {
     const values = new Array<string | undefined>(count).fill(undefined);
     const log = this.log(nodeId, topic, partition);
     const end = Math.min(baseOffset + count, log?.logEndOffset ?? 0);
-    for (let offset = Math.max(baseOffset, log?.logStartOffset ?? 0); log !== undefined && offset < end; ) {
+    for (let offset = Math.max(baseOffset, log?.logStartOffset ?? 0); log !== undefined && offset < end;) {
       const { records, nextOffset } = log.read(offset, 1, log.logEndOffset, true);
       for (const record of dataRecords(records)) {
         if (record.offset >= baseOffset && record.offset < end) {
@@ -123,7 +123,7 @@ export class ClusterInspector {
   /** Returns the bytes of a log from the batch that contains `start` up to `end`, exclusive. */
   bytesBefore(log: Log, end: number, start = log.logStartOffset): Buffer {
     const parts: Buffer[] = [];
-    for (let offset = start; offset < end; ) {
+    for (let offset = start; offset < end;) {
       const read = log.read(offset, 2 ** 30, end, true);
       parts.push(...read.records);
       if (read.nextOffset <= offset) break;

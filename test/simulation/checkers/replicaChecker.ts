@@ -81,7 +81,7 @@ export class ReplicaChecker implements ReplicaObserver {
     const { key, log, highWatermark } = partition;
     const committed = this.#committed.get(key) ?? new Map<number, Buffer>();
     this.#committed.set(key, committed);
-    for (let offset = from; offset < highWatermark; ) {
+    for (let offset = from; offset < highWatermark;) {
       const { records, nextOffset } = log.read(offset, 2 ** 30, highWatermark, true);
       for (const buffer of records) {
         for (const position of batchPositions(buffer)) {

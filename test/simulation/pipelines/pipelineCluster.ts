@@ -100,7 +100,7 @@ export class PipelineCluster {
   }
 
   *sleep(ms: number): Program {
-    for (const endMs = this.now + ms; this.now < endMs; ) yield;
+    for (const endMs = this.now + ms; this.now < endMs;) yield;
   }
 }
 

@@ -76,7 +76,7 @@ export class PipelineStage {
     yield* this.#join();
     yield* this.#commit();
     this.hasJoined = true;
-    for (let turn = 0; ; ) {
+    for (let turn = 0; ;) {
       const commitAtMs = this.#cluster.now + this.options.commitIntervalMs;
       for (; this.#cluster.now < commitAtMs; turn++) {
         while (this.isSuspended) yield;

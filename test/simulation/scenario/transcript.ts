@@ -4,8 +4,7 @@
  */
 
 export type TranscriptLine =
-  | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'command'; readonly text: string };
+  { readonly kind: 'text'; readonly text: string } | { readonly kind: 'command'; readonly text: string };
 
 const indent = '    ';
 

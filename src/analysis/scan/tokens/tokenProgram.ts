@@ -66,7 +66,7 @@ class TokenReader {
       /^(?:=>?|:)$/.test(tokens[1]?.text ?? '') && !this.#isMember(tokens, 1) ? tokens[0]?.text : undefined;
     const first = name === undefined ? 0 : 2;
     let argumentValue: Expression = unknownValue;
-    for (let index = 0; index < tokens.length; ) {
+    for (let index = 0; index < tokens.length;) {
       const [value, next] = this.#readChain(tokens, index);
       if (index === first && next === tokens.length) argumentValue = value;
       this.#declareAssignment(tokens, index, endsValue(tokens[next]) ? value : unknownValue);

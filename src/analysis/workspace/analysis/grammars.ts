@@ -124,7 +124,7 @@ function copyNodes(cursor: TreeSitter.TreeCursor, count: number): Pick<SyntaxTre
   const nodes = new Int32Array(count * nodeRowLength);
   const kinds: Record<number, NodeKind | undefined> = {};
   const parents: number[] = [];
-  for (let next = 0; ; ) {
+  for (let next = 0; ;) {
     const id = cursor.nodeTypeId;
     kinds[id] ??= { type: cursor.nodeType, isNamed: cursor.nodeIsNamed };
     if (!kinds[id].type.includes('comment')) {

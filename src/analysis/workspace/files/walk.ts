@@ -18,13 +18,7 @@ import {
 
 /** The reason why a file or folder was not analysed. */
 export type SkipReason =
-  | 'binary'
-  | 'failed'
-  | 'generated'
-  | 'incomplete'
-  | 'large'
-  | 'unreadable'
-  | 'vendored';
+  'binary' | 'failed' | 'generated' | 'incomplete' | 'large' | 'unreadable' | 'vendored';
 
 export interface SkippedFile {
   /** The relative path, with forward slashes. */

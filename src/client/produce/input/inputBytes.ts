@@ -40,7 +40,7 @@ export class InputBytes {
   async peekLine(position = 0): Promise<PeekedLine> {
     const limit = position + maxPeekedLineBytes;
     let start = position;
-    for (let searched = start; ; ) {
+    for (let searched = start; ;) {
       const available = this.#buffer.subarray(0, Math.min(this.#length, limit));
       const end = available.indexOf(0x0a, searched) + 1;
       if (end === 0) {

@@ -21,13 +21,7 @@ const maxIgnoredFields = 20;
 const maxListedFields = 5;
 
 type WarningKind =
-  | 'json'
-  | 'edited'
-  | 'rounded'
-  | 'unchecked'
-  | 'uncommitted'
-  | 'utcDate'
-  | `tool: ${string}`;
+  'json' | 'edited' | 'rounded' | 'unchecked' | 'uncommitted' | 'utcDate' | `tool: ${string}`;
 
 export class InputWarner {
   readonly #options: LayoutOptions;

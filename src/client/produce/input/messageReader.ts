@@ -170,7 +170,7 @@ class MessageReader {
   }
 
   *#readToolLines(block: Buffer, tool: ToolFormat): Generator<PendingMessage> {
-    for (const cursor = new LineCursor(block); cursor.next(); ) {
+    for (const cursor = new LineCursor(block); cursor.next();) {
       const line = this.#input.line++;
       const bytes = block.subarray(cursor.start, cursor.end);
       if (tool === 'kcat' && bytes.toString('latin1', 0, 2) === '% ') this.#warnAboutStatus(line);
@@ -197,7 +197,7 @@ class MessageReader {
   }
 
   *#readMessageLines(block: Buffer): Generator<PendingMessage> {
-    for (const cursor = new LineCursor(block); cursor.next(); ) {
+    for (const cursor = new LineCursor(block); cursor.next();) {
       const line = this.#input.line++;
       if (cursor.isBlank()) continue;
       const parsed = readJsonLine(block, cursor.start, cursor.end, this.#options.zone);
@@ -231,7 +231,7 @@ class MessageReader {
     );
     const encoder = new OverridingEncoder(overrides, encoders);
     function* readBlock(block: Buffer): Generator<LineMessage> {
-      for (const cursor = new LineCursor(block); cursor.next(); ) {
+      for (const cursor = new LineCursor(block); cursor.next();) {
         const [line, bytes] = [input.line++, block.subarray(cursor.start, cursor.end)];
         if (bytes.length > 0) yield withLine(encoder.encodePlain(reader.read(bytes, line), line), line);
       }
@@ -247,7 +247,7 @@ class MessageReader {
     const checker = this.#checker;
     const checksBytes = layout === 'text' && !isUtf8(block);
     const hasTabs = block.includes(0x09);
-    for (const cursor = new LineCursor(block); cursor.next(); ) {
+    for (const cursor = new LineCursor(block); cursor.next();) {
       const line = this.#input.line++;
       if (skipsBlank && cursor.isBlank()) continue;
       const value = block.subarray(cursor.start, cursor.end);

@@ -87,7 +87,7 @@ async function* splitStream(input: InputText, table: CsvTable): AsyncGenerator<C
   const rows = new CsvRowStream(table.separator);
   for await (const block of input.readUtf8()) {
     yield { ...table, parse: () => rows.parse(block.toString()) };
-    for (const cursor = new LineCursor(block); cursor.next(); ) input.line++;
+    for (const cursor = new LineCursor(block); cursor.next();) input.line++;
   }
   yield { ...table, parse: () => rows.parse(undefined) };
 }

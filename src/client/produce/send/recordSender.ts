@@ -122,7 +122,7 @@ export class RecordSender {
     const progress = new SendProgress(input.messages.count);
     let round: readonly PartitionBatch[] = [];
     try {
-      for (let start = 0; start < input.messages.count; ) {
+      for (let start = 0; start < input.messages.count;) {
         const { batches, next } = this.#planner.nextRound(input, start, cluster, partitioners);
         round = batches.map((batch) => ({ ...batch, codec }));
         await this.#deliver(round, options, cluster, progress);

@@ -209,7 +209,7 @@ export class CleaningRound {
     from: number,
     visit: (batch: Buffer) => boolean,
   ): Generator<void, boolean, void> {
-    for (let location = segment.find(from); !segment.isEnd(location); ) {
+    for (let location = segment.find(from); !segment.isEnd(location);) {
       const batch = segment.batch(location);
       if (!visit(batch)) return false;
       this.#bytesLeft -= batch.length;

@@ -154,7 +154,7 @@ export class FileSegment implements LogSegment {
 
   findTimestamp(timestamp: number, offset: number): PartLocation {
     if (this.maxTimestamp < timestamp) return endLocation;
-    for (let next = offset; ; ) {
+    for (let next = offset; ;) {
       const block = this.#summary.blocks.find(
         ({ nextOffset, maxTimestamp }) => nextOffset > next && maxTimestamp >= timestamp,
       );

@@ -342,7 +342,7 @@ export class Segment {
 
 /** Yields the contents of a segment's file as views. A segment on disk is read as the caller advances. */
 export function* segmentParts(segment: LogSegment): Generator<Buffer, void, undefined> {
-  for (let offset = segment.baseOffset; ; ) {
+  for (let offset = segment.baseOffset; ;) {
     const parts: Buffer[] = [];
     const { nextOffset, reachedEnd } = segment.read(
       offset,

@@ -136,7 +136,7 @@ export function extendEpochRuns(
 /** Returns the checksum of a block's bytes, or undefined if a batch is incomplete or has a wrong CRC. */
 export function computeBlockChecksum(bytes: Buffer): number | undefined {
   let checksum = 0;
-  for (let position = 0; position < bytes.length; ) {
+  for (let position = 0; position < bytes.length;) {
     if (position + batchHeaderSize > bytes.length) return undefined;
     const end = position + readBatchSize(bytes, position);
     if (end < position + batchHeaderSize || end > bytes.length) return undefined;

@@ -21,10 +21,7 @@ export interface QuotaClient {
  * time, and `controller_mutation_rate` is in partitions per second.
  */
 export type ClientRate =
-  | 'producer_byte_rate'
-  | 'consumer_byte_rate'
-  | 'request_percentage'
-  | 'controller_mutation_rate';
+  'producer_byte_rate' | 'consumer_byte_rate' | 'request_percentage' | 'controller_mutation_rate';
 
 /** The quota that applies to a client. Clients with the same `sharedKey` are counted together. */
 export interface QuotaLimit {

@@ -28,7 +28,7 @@ export function recoverEpochs(
   let checkpointIndex = 0;
   for (const { epoch, minOffset, maxOffset, firstBatchOffset } of findEpochStartRanges(segments)) {
     let start = firstBatchOffset;
-    for (let entry = checkpoint[checkpointIndex]; entry !== undefined && entry.epoch <= epoch; ) {
+    for (let entry = checkpoint[checkpointIndex]; entry !== undefined && entry.epoch <= epoch;) {
       const isPossible = entry.startOffset >= minOffset && entry.startOffset <= maxOffset;
       if (isPossible && entry.epoch === epoch) start = entry.startOffset;
       else if (isPossible) epochs.assign(entry.epoch, entry.startOffset);

@@ -111,7 +111,7 @@ function buildImage(log: MetadataLog): MetadataImage {
   const { latest } = log.snapshots;
   if (latest !== undefined)
     image.load(decodeSnapshot(latest).records.map(decodeMetadataRecord), latest.offset - 1);
-  for (let next = latest?.offset ?? 0; next < log.endOffset; ) {
+  for (let next = latest?.offset ?? 0; next < log.endOffset;) {
     const { batches, nextOffset } = log.readCommitted(next, log.endOffset);
     for (const { baseOffset, records } of batches)
       for (const [index, record] of records.entries())

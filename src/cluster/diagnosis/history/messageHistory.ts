@@ -30,14 +30,7 @@ export type DeliveryState = 'waiting' | 'received' | 'committed' | 'skipped' | '
  * waits until the message is due.
  */
 export type RepeatReason =
-  | 'seek'
-  | 'backoff'
-  | 'rebalance'
-  | 'sessionTimeout'
-  | 'pollTimeout'
-  | 'restart'
-  | 'offsetReset'
-  | 'unknown';
+  'seek' | 'backoff' | 'rebalance' | 'sessionTimeout' | 'pollTimeout' | 'restart' | 'offsetReset' | 'unknown';
 
 /**
  * The reason why the deliveries of a message are unknown.

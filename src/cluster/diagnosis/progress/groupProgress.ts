@@ -221,12 +221,7 @@ export type ProgressFact =
  * `unknownStart`: the group has no commit, and the cluster does not report fetches.
  */
 export type PlainFactType =
-  | 'notConnected'
-  | 'notReconnected'
-  | 'noLeader'
-  | 'notFetching'
-  | 'unknownStart'
-  | 'severalCommitters';
+  'notConnected' | 'notReconnected' | 'noLeader' | 'notFetching' | 'unknownStart' | 'severalCommitters';
 
 /** The progress in one partition, in one topic, or in all topics of a group. */
 export interface Progress {

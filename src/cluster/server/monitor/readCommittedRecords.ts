@@ -25,7 +25,7 @@ export function* readCommittedRecords(
   offset: number,
   budget: ScanBudget,
 ): Generator<DecodedRecord> {
-  for (let next = Math.max(offset, log.logStartOffset); next < lastStableOffset; ) {
+  for (let next = Math.max(offset, log.logStartOffset); next < lastStableOffset;) {
     if (budget.isSpent) throw new ScanLimitError(next);
     const batch = budget.readBatch(log, next, lastStableOffset);
     if (batch === undefined) return;

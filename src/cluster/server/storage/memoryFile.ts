@@ -343,7 +343,7 @@ function computeSha256(file: StoredFile): string {
 
 /** Writes all bytes. A single system call may write only some. */
 function writeFully(file: number, bytes: Buffer, position: number): number {
-  for (let doneBytes = 0; doneBytes < bytes.length; )
+  for (let doneBytes = 0; doneBytes < bytes.length;)
     doneBytes += writeSync(file, bytes, doneBytes, bytes.length - doneBytes, position + doneBytes);
   return bytes.length;
 }

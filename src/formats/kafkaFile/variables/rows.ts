@@ -14,8 +14,7 @@ import {
 import { parseTemplate } from '../template.ts';
 
 export type RowSource =
-  | { readonly kind: 'lines' | 'array' }
-  | { readonly kind: 'file'; readonly path: string };
+  { readonly kind: 'lines' | 'array' } | { readonly kind: 'file'; readonly path: string };
 
 export function readRowSource(text: string): ValueOrProblem<RowSource> {
   if (text === 'lines' || text === 'array') return { value: { kind: text } };

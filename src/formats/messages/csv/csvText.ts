@@ -129,7 +129,7 @@ function parseCsvRow(text: string, separator: string, start: number): ParsedRow 
   let isBroken = false;
   let openColumn: number | undefined;
   let position = start;
-  for (let isLast = false; !isLast; ) {
+  for (let isLast = false; !isLast;) {
     const quoteIndex = skipPadding(text, position, separator);
     const quotedEnd = text[quoteIndex] === '"' ? findQuotedEnd(text, quoteIndex) : undefined;
     if (quotedEnd === undefined && text[quoteIndex] === '"') openColumn ??= cells.length;
@@ -172,7 +172,7 @@ function findCellEnd(text: string, start: number, separator: string): number {
 function unquoteCell(text: string, start: number, end: number): string {
   if (end - start > maxConcatenatedLength) return unquoteLongCell(text.slice(start + 1, end - 1));
   let content = '';
-  for (let position = start + 1; ; ) {
+  for (let position = start + 1; ;) {
     const quoteIndex = text.indexOf('"', position);
     if (quoteIndex === end - 1) return content + text.slice(position, quoteIndex);
     content += text.slice(position, quoteIndex + 1);

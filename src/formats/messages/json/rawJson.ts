@@ -100,7 +100,7 @@ export class RawJson {
     if (!isList && !this.startsWith(entry, '{')) return undefined;
     const pairs = [];
     // The JSON is valid, so separators are skipped without a check.
-    for (let position = this.#nextToken(start, end); position < end - 1; ) {
+    for (let position = this.#nextToken(start, end); position < end - 1;) {
       if (isList && bytes[position] !== 0x5b) return undefined;
       const keyStart = isList ? this.#nextToken(position, end) : position;
       if (bytes[keyStart] !== quote) return undefined;

@@ -154,7 +154,7 @@ export class JsonLinesWriter {
   /** Returns false if the bytes are not text. Some output may have been written by then. */
   #writeText(bytes: Uint8Array): boolean {
     let isUtf8Checked = false;
-    for (let index = 0; index < bytes.length; ) {
+    for (let index = 0; index < bytes.length;) {
       const chunkEnd = Math.min(bytes.length, index + chunkBytes);
       this.#ensureCapacity((chunkEnd - index) * maxEscapeBytes);
       const out = this.#bytes;

@@ -141,7 +141,7 @@ function readValue(tokens: ProtoTokenizer): OptionValue {
 function readAggregate(tokens: ProtoTokenizer): string {
   const words: string[] = [];
   const open = tokens.expect('{');
-  for (let depth = 1; ; ) {
+  for (let depth = 1; ;) {
     if (tokens.current.kind === 'end') tokens.failAt(open, 'This { has no matching }.');
     if (tokens.at('{')) depth++;
     if (depth > schemaLimits.depth)

@@ -42,7 +42,7 @@ export async function requestHandOver(directory: string): Promise<readonly strin
   if (!(await isLockedByOtherProcess(directory))) return [];
   try {
     await writeFile(path, '');
-    for (const deadline = monotonicNow() + ownerTimeoutMs; monotonicNow() < deadline; ) {
+    for (const deadline = monotonicNow() + ownerTimeoutMs; monotonicNow() < deadline;) {
       await sleep(pollIntervalMs / 2);
       const response = await readFile(path, 'utf8');
       if (response !== '') return response.split(',');

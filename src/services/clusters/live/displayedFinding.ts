@@ -3,12 +3,7 @@ import type { Explanation, Finding, Subject } from '../../../cluster/diagnosis/r
 
 /** Each action has a command `eddy.finding.<action>`. */
 export type FindingAction =
-  | 'openMessage'
-  | 'skipMessage'
-  | 'resetOffsets'
-  | 'createTopics'
-  | 'goToCode'
-  | 'disableRule';
+  'openMessage' | 'skipMessage' | 'resetOffsets' | 'createTopics' | 'goToCode' | 'disableRule';
 
 export interface DisplayedFinding extends Explanation, Pick<Finding, 'rule' | 'severity' | 'subject'> {
   /** Unique among the findings of a cluster, and stable for as long as the problem lasts. */

@@ -29,7 +29,7 @@ export function splitStatements(script: string): readonly Statement[] {
     if (token.startsWith('((')) statements.push(['let', token.slice(2, -2)]);
     else if (!isArrayEnd && !isDefinition && !/^[\n;]$/.test(token)) statements.push([token]);
   };
-  for (let index = 0; index < text.length; ) {
+  for (let index = 0; index < text.length;) {
     separator.lastIndex = index;
     const token = separator.exec(text)?.[0] ?? text.slice(index, findWordEnd(text, index));
     index += token.length;
@@ -104,7 +104,7 @@ export function expandWord(word: string, variables: VariableLookup): readonly st
 function expandParts(text: string, variables: VariableLookup, isQuoted: boolean): string {
   const simpleReference = /\$(?:[A-Za-z_]\w*|[\d@*?#])/y;
   let result = '';
-  for (let index = 0; index < text.length; ) {
+  for (let index = 0; index < text.length;) {
     simpleReference.lastIndex = index;
     const part = simpleReference.exec(text)?.[0] ?? text.slice(index, findPartEnd(text, index, isQuoted));
     index += part.length;

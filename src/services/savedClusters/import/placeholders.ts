@@ -132,7 +132,7 @@ const maxDepth = 10;
 
 function substitute(text: string, context: ResolveContext, depth: number): string {
   let result = '';
-  for (let rest = text; ; ) {
+  for (let rest = text; ;) {
     const start = rest.indexOf('${');
     const placeholder = start < 0 ? undefined : parsePlaceholder(rest, start);
     if (placeholder === undefined || depth > maxDepth) return result + rest;

@@ -100,7 +100,7 @@ function decryptKeys(
 /** PKCS12 does not order its certificates, so the chain follows the issuers. */
 function buildChain(leaf: X509Certificate, all: readonly X509Certificate[]): readonly X509Certificate[] {
   const chain = [leaf];
-  for (let last = leaf; chain.length < maxChainLength && !last.checkIssued(last); ) {
+  for (let last = leaf; chain.length < maxChainLength && !last.checkIssued(last);) {
     const issuers = all.filter((candidate) => last.checkIssued(candidate) && !chain.includes(candidate));
     const issuer = issuers.find(isCurrent) ?? issuers[0];
     if (issuer === undefined) break;

@@ -5,8 +5,7 @@
 import type { HostDialogs, PromptOptions } from './dashboardHost.ts';
 
 export type StepResult<Value> =
-  | { readonly kind: 'next'; readonly value: Value }
-  | { readonly kind: 'back' | 'cancel' };
+  { readonly kind: 'next'; readonly value: Value } | { readonly kind: 'back' | 'cancel' };
 
 /** Converts the value of a `next` result. Other results are returned unchanged. */
 export function mapStepResult<From, To>(
@@ -37,7 +36,7 @@ export async function runWizard<State extends object>(
   firstIndex = 0,
 ): Promise<State | undefined> {
   let state = initialState;
-  for (let index = firstIndex; index < steps.length; ) {
+  for (let index = firstIndex; index < steps.length;) {
     const needed = steps.filter((step) => step.isNeeded?.(state) ?? true);
     const step = steps[index];
     if (step === undefined || !needed.includes(step)) {

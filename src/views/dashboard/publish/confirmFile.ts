@@ -8,12 +8,7 @@ import { appendFileRemedies, describeFileOptions } from './fileOptions.ts';
 import { describeEncoders, getUnencodedLabel } from './topicEncoding.ts';
 
 export type FileChoice =
-  | 'publish'
-  | 'keepPartitions'
-  | 'keepAfterError'
-  | 'unencoded'
-  | 'currentTime'
-  | 'options';
+  'publish' | 'keepPartitions' | 'keepAfterError' | 'unencoded' | 'currentTime' | 'options';
 
 /** Returns undefined if the user cancels. */
 export async function confirmFile(

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { renameSync } from 'node:fs';
 import { join } from 'node:path';
-import fastCheck from 'fast-check';
+import * as fastCheck from 'fast-check';
 import { walkFiles } from '../../../../src/analysis/workspace/files/walk.ts';
 import { TestFolder } from '../../../unit/analysis/workspace/testFolder.ts';
 
@@ -134,7 +134,7 @@ describe('walkFiles compared with Git', () => {
     folder.write(Object.fromEntries([...files, ...plain].map((file) => [file, ''])));
     git('add', 'a/b', 'b/B/x');
     await fastCheck.assert(
-      fastCheck.asyncProperty(patterns, patterns, patterns, async (top, a, b) => {
+      fastCheck.property(patterns, patterns, patterns, async (top, a, b) => {
         folder.write({ '.gitignore': top, 'a/.gitignore': a, 'b/.gitignore': b });
         assert.deepEqual(await listWithWalk(), listWithGit());
         // Skips an ignored folder, because the linter scans it when it is requested explicitly.

@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
@@ -307,12 +307,12 @@ describe('the schemas of a saved cluster', () => {
 
   for (const kind of ['AVRO', 'PROTOBUF', 'JSON'] as const) {
     it(`equal those of a generated ${kind} registry after each save and merge`, async () => {
-      const property = fc.asyncProperty(
+      const property = fc.property(
         fc.shuffledSubarray(subjectNames, { minLength: subjectCount, maxLength: subjectCount }),
         fc.array(stepArbitrary, { minLength: 15, maxLength: 30 }),
         (subjects, steps) => runSteps(kind, subjects, steps),
       );
-      await fc.assert(property.afterEach(cleanUp), { numRuns: scaleRuns(8) });
+      await fc.assert(property, { numRuns: scaleRuns(8), plugins: [fc.afterEach(cleanUp)] });
     });
 
     it(`equal those of a generated ${kind} registry that began with the project's own files`, async () => {
@@ -321,11 +321,10 @@ describe('the schemas of a saved cluster', () => {
         ([type = '', ...used]) => [path(type), formatSchema(kind, type, 1, used)] as const,
       );
       const subjects = [referenceName(kind, 'T0'), 'a', referenceName(kind, 'T1'), 'b', 'c', 'd'];
-      const property = fc.asyncProperty(
-        fc.array(stepArbitrary, { minLength: 5, maxLength: 20 }),
-        async (steps) => runSteps(kind, subjects, steps, await write({ schemas: { c: path('T2') } }, files)),
+      const property = fc.property(fc.array(stepArbitrary, { minLength: 5, maxLength: 20 }), async (steps) =>
+        runSteps(kind, subjects, steps, await write({ schemas: { c: path('T2') } }, files)),
       );
-      await fc.assert(property.afterEach(cleanUp), { numRuns: scaleRuns(8) });
+      await fc.assert(property, { numRuns: scaleRuns(8), plugins: [fc.afterEach(cleanUp)] });
     });
   }
 

@@ -83,7 +83,8 @@ for (const isRemote of [false, true]) {
       checkHistory(topics.map((topic) => ({ type: 'publish', topic, counts: [1, 2] }))));
 
     for (let seed = firstSeed; seed < firstSeed + seedCount; seed++)
-      it(`matches the raw offsets in the history of seed ${seed}`, () => checkHistory(generateSteps(seed)));
+      it(`matches the raw offsets in the history of seed ${seed}`, async () =>
+        checkHistory(await generateSteps(seed)));
   });
 }
 

@@ -1,5 +1,5 @@
 /** Generates the steps of a history. Every step is valid in every state. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export const topics: readonly string[] = ['orders', 'payments', 'refunds'];
 export const groups: readonly string[] = ['billing', 'shipping'];
@@ -51,10 +51,10 @@ export const openingSteps: readonly Step[] = topics.flatMap((name, index): Step[
 ]);
 
 /** Every history has all kinds of steps, in a random order. */
-export function generateSteps(seed: number): readonly Step[] {
+export async function generateSteps(seed: number): Promise<readonly Step[]> {
   const arbitraries = weightedSteps.flatMap(([count, step]) => Array.from({ length: count }, () => step));
   const history = fc
     .tuple(...arbitraries)
     .chain((steps) => fc.shuffledSubarray(steps, { minLength: steps.length }));
-  return fc.sample(history, { seed, numRuns: 1, unbiased: true }).flat();
+  return (await fc.sample<Step[]>(history, { seed, numRuns: 1, plugins: [fc.unbiased()] })).flat();
 }

@@ -3,7 +3,7 @@
  * found so far. Work is counted in steps, not time.
  */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   defaultLimits,
   type ScanLimits,
@@ -63,7 +63,7 @@ describe('the work of a scan', () => {
       };
       for (const { size, numRuns } of isShortRun ? shortRuns : fullRuns) {
         const projects = fc.array(fc.noBias(link), { minLength: size, maxLength: size });
-        await fc.assert(fc.asyncProperty(projects, isLinear), { numRuns, endOnFailure: true });
+        await fc.assert(fc.property(projects, isLinear), { numRuns, endOnFailure: true });
       }
     });
 

@@ -1,6 +1,6 @@
 /** Checks the edit distance behind every "Did you mean". */
 import assert from 'node:assert/strict';
-import fastCheck from 'fast-check';
+import * as fastCheck from 'fast-check';
 import { isWithinEdits } from '../../../../src/base/text/isWithinEdits.ts';
 
 describe('isWithinEdits', () => {
@@ -26,8 +26,8 @@ describe('isWithinEdits', () => {
     }
   });
 
-  it('is symmetric, and holds after any single deletion', () => {
-    fastCheck.assert(
+  it('is symmetric, and holds after any single deletion', async () => {
+    await fastCheck.assert(
       fastCheck.property(fastCheck.string({ minLength: 1 }), fastCheck.nat(), (text, at) => {
         const units = text.length;
         const shorter = text.slice(0, at % units) + text.slice((at % units) + 1);

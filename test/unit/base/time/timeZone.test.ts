@@ -1,6 +1,6 @@
 /** Tests that local time follows the zone that the caller passes, whatever the zone of the process. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createFormattingLocalizer } from '../../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { parseTime } from '../../../../src/base/time/parseTime.ts';
@@ -56,7 +56,7 @@ describe('the time zone of a page', () => {
     describe(name, () => {
       useTimeZone(name);
 
-      it('gives the same results as a process in that zone, also around clock changes', () => {
+      it('gives the same results as a process in that zone, also around clock changes', async () => {
         const pageZone = findTimeZone(name);
         const changes = ['2026-03-08', '2026-04-05', '2026-10-04', '2026-11-01'].map(Date.parse);
         const quarters = fc.integer({ min: -60, max: 60 });
@@ -68,7 +68,7 @@ describe('the time zone of a page', () => {
           ];
           assert.deepEqual(convert(pageZone), convert('process'));
         });
-        fc.assert(property, { seed: 1, numRuns: 1_000 });
+        await fc.assert(property, { seed: 1, numRuns: 1_000 });
       });
     });
 });

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { chmodSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import iconv from 'iconv-lite';
 import { encodeText } from '../../../../src/base/text/decodeText.ts';
 import type { TextEncoding } from '../../../../src/base/text/textEncoding.ts';
@@ -228,30 +228,27 @@ describe('eddy rename', () => {
         { minLength: 1, maxLength: 6 },
       ),
     });
-    const property = fc.asyncProperty(
-      fc.array(plantedFile, { minLength: 15, maxLength: 25 }),
-      async (planted) => {
-        folder.remove();
-        folder.create();
-        write('.gitignore', 'local/\n.env');
-        write('application.properties', setting(oldName));
-        const files = planted.map((file, index) => ({
-          ...file,
-          path: `m${index}/${file.directory}/${file.name}`,
-        }));
-        for (const { path, lines, lineEnding, encoding } of files)
-          write(path, encodeText(lines.join(lineEnding), encoding));
-        const { stdout } = await rename(oldName, newName, '--yes');
-        for (const { path, lines, lineEnding, encoding } of files) {
-          const text = iconv.decode(readFileSync(pathTo(path)), encoding);
-          assert.equal(text.replaceAll(newName, oldName), lines.join(lineEnding));
-          for (const [index, line] of text.split(lineEnding).entries()) {
-            const place = `\n${path}:${index + 1}: `;
-            if (line.includes(oldName)) assert.ok(stdout.includes(place), place + line);
-          }
+    const property = fc.property(fc.array(plantedFile, { minLength: 15, maxLength: 25 }), async (planted) => {
+      folder.remove();
+      folder.create();
+      write('.gitignore', 'local/\n.env');
+      write('application.properties', setting(oldName));
+      const files = planted.map((file, index) => ({
+        ...file,
+        path: `m${index}/${file.directory}/${file.name}`,
+      }));
+      for (const { path, lines, lineEnding, encoding } of files)
+        write(path, encodeText(lines.join(lineEnding), encoding));
+      const { stdout } = await rename(oldName, newName, '--yes');
+      for (const { path, lines, lineEnding, encoding } of files) {
+        const text = iconv.decode(readFileSync(pathTo(path)), encoding);
+        assert.equal(text.replaceAll(newName, oldName), lines.join(lineEnding));
+        for (const [index, line] of text.split(lineEnding).entries()) {
+          const place = `\n${path}:${index + 1}: `;
+          if (line.includes(oldName)) assert.ok(stdout.includes(place), place + line);
         }
-      },
-    );
+      }
+    });
     await fc.assert(property, { numRuns: 5, endOnFailure: true });
   });
 });

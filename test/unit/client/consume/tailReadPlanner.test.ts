@@ -1,6 +1,6 @@
 /** Tests finding the newest records in partitions with offset gaps and very different timestamps. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { TailReadPlanner } from '../../../../src/client/consume/tailReadPlanner.ts';
 import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 import { byAge } from '../../../../src/formats/messages/recordList.ts';
@@ -107,12 +107,12 @@ describe('TailReadPlanner', () => {
     assert.ok((short?.offset ?? 0) > 99_800);
   });
 
-  it('returns exactly the newest records, up to the requested count', () => {
+  it('returns exactly the newest records, up to the requested count', async () => {
     const partition = fc.record({
       gaps: fc.array(fc.integer({ min: 1, max: 400 }), { maxLength: 60, size: 'max' }),
       pace: fc.integer({ min: 0, max: 1_000 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(partition, { minLength: 1, maxLength: 6 }),
         fc.integer({ min: 1, max: 80 }),

@@ -1,6 +1,6 @@
 /** Tests the target offsets of a reset, which must stay within the log. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import {
   describeMoveToEnd,
@@ -37,7 +37,7 @@ describe('planReset', () => {
     assert.equal(planFor({ kind: 'latest' })?.clamped, false);
   });
 
-  it('keeps offsets in range and sorts by topic and partition', () => {
+  it('keeps offsets in range and sorts by topic and partition', async () => {
     const partitions = fc.array(
       fc.record({
         topic: fc.constantFrom('a', 'b'),
@@ -47,7 +47,7 @@ describe('planReset', () => {
         committed: fc.option(fc.nat(120), { nil: undefined }),
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(partitions, fc.integer({ min: -200, max: 200 }), (all, by) => {
         const rows = planReset(all, { kind: 'shift', by });
         assert.equal(rows.length, all.length);

@@ -1,6 +1,6 @@
 /** Tests range assignment with fewer, as many and more consumers than partitions. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { rangeAssign } from '../../../../src/client/groups/rangeAssignor.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
@@ -47,8 +47,8 @@ describe('rangeAssign', () => {
     assert.deepEqual(assignment.get('b'), [{ topic: 'u', partition: 0 }]);
   });
 
-  it('assigns every partition to exactly one member', () => {
-    fc.assert(
+  it('assigns every partition to exactly one member', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 12 }), fc.integer({ min: 0, max: 30 }), (members, partitions) => {
         const shares = assigned(members, partitions);
         const all = shares.flat().toSorted((a, b) => a - b);

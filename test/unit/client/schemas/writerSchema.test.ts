@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { englishLocalizer as l10n } from '../../../../src/base/localizer.ts';
 import { createTopicDecoder } from '../../../../src/client/formats/createTopicDecoder.ts';
 import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
@@ -122,7 +122,7 @@ describe("the writer's schema", () => {
         { topic: 'parcels-retry-0', subject: 'parcels-value' },
       ),
     });
-    const property = fc.asyncProperty(scenario, async ({ kind, layouts, place: { topic, subject } }) => {
+    const property = fc.property(scenario, async ({ kind, layouts, place: { topic, subject } }) => {
       const base = { kind, references: [] };
       const versions = layouts.map((item, index) => ({
         ...base,

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { SubjectVersion } from '../../../../src/client/schemas/registryService.ts';
 import { encodeWithFormat, readFormat } from '../../../../src/formats/kafkaFile/formats.ts';
 import { readSchema } from '../../../../src/formats/schema/kinds.ts';

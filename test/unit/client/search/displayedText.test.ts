@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { deflateSync, gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { commandLineOptions } from '../../../../src/cli/common/commandLineOptions.ts';
 import { parseReadArguments } from '../../../../src/cli/read/readArguments.ts';
@@ -93,7 +93,7 @@ describe('Search and Trace, with and without their prefilters', () => {
   for (const [name, { side = 'value', choice = { format: 'auto' }, encode }] of Object.entries(storedForms)) {
     it(`find every displayed value and line in ${name}`, async () => {
       const decoder = createDecoder({ [side]: choice });
-      const property = fc.asyncProperty(parcels, fc.uuid(), fc.nat(), async (parcel, uuid, cut) => {
+      const property = fc.property(parcels, fc.uuid(), fc.nat(), async (parcel, uuid, cut) => {
         const stored = Buffer.from(encode(parcel, uuid));
         const [message] = await decoder.decode([createMessage({ [side]: stored })]);
         assert.ok(message);

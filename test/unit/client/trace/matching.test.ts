@@ -2,7 +2,7 @@
  * Tests the matching rules of a trace. Each message passes through both prefilter stages and a real decoder.
  */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { readFetchedRecords } from '../../../../src/client/consume/recordReader.ts';
 import { RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
@@ -165,7 +165,7 @@ describe('the matching rules of a trace', () => {
   );
 
   it('never rejects a matching integer or text before decoding', async () => {
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.integer(),
       fc.string({ unit: 'grapheme', minLength: 1 }),
       async (id, name) => {

@@ -1,6 +1,6 @@
 /** Tests that timers run once and in order, even if others are added or cancelled meanwhile. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Timer, Timers } from '../../../../src/cluster/broker/timers.ts';
 
 describe('Timers', () => {
@@ -22,7 +22,7 @@ describe('Timers', () => {
     assert.equal(timers.nextDeadline(), undefined);
   });
 
-  it('delays the wake-up only for routine timers', () => {
+  it('delays the wake-up only for routine timers', async () => {
     const entry = fc.record({
       at: fc.nat(1_000),
       kind: fc.constantFrom('routine', 'routine', 'urgent', 'expiry', 'cancelled'),
@@ -39,7 +39,7 @@ describe('Timers', () => {
       }
       assert.equal(timers.nextWakeUp(250) ?? Infinity, expected);
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 
   it('runs an already due timer that a callback schedules in the same call', () => {
@@ -110,12 +110,12 @@ describe('Timers', () => {
     assert.deepEqual(ran, []);
   });
 
-  it('matches a sorted list for any set of cancellations', () => {
+  it('matches a sorted list for any set of cancellations', async () => {
     const entries = fc.array(fc.record({ at: fc.nat(50), cancelled: fc.boolean() }), {
       maxLength: 400,
       size: 'max',
     });
-    fc.assert(
+    await fc.assert(
       fc.property(entries, (list) => {
         const timers = new Timers(0);
         const ran: number[] = [];

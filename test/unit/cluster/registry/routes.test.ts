@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { hash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { JsonFields } from '../../../../src/cluster/registry/model.ts';
 import type { RegistryRecord } from '../../../../src/cluster/registry/records.ts';
 import { RegistryApiError } from '../../../../src/cluster/registry/registryApiError.ts';
@@ -230,7 +230,7 @@ describe('deleting schemas', () => {
     assert.deepEqual(send('GET /subjects/a/versions'), [2]);
   });
 
-  it('restores the same state from the compacted log', () => {
+  it('restores the same state from the compacted log', async () => {
     const deletions = ['', '/versions/1', '/versions/latest'].flatMap((end) => [
       `DELETE /subjects/a${end}`,
       `DELETE /subjects/a${end}?permanent=true`,
@@ -246,7 +246,7 @@ describe('deleting schemas', () => {
           compacted.replay(record);
       assert.deepEqual([compacted.all, compacted.highestId], [store.all, store.highestId]);
     });
-    fc.assert(property, { seed: 1, numRuns: scaleRuns(100) });
+    await fc.assert(property, { seed: 1, numRuns: scaleRuns(100) });
   });
 });
 

@@ -1,7 +1,7 @@
 /** Tests the `msgpack` and `uuid` formats. */
 import assert from 'node:assert/strict';
 import { encode } from '@msgpack/msgpack';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decodeWithFormat, encodeWithFormat } from '../../../../src/formats/kafkaFile/formats.ts';
 import { isMessagePack } from '../../../../src/formats/kafkaFile/messagePack.ts';
 
@@ -41,11 +41,11 @@ describe('the msgpack format', () => {
     assert.match(decodeHex(`${'91'.repeat(100_000)}01`, 'msgpack'), /nested more than 100 levels/);
   });
 
-  it('accepts every value of the library, but not a part of one', () => {
+  it('accepts every value of the library, but not a part of one', async () => {
     const values = fc.array(
       fc.oneof(fc.jsonValue(), fc.uint8Array({ maxLength: 300 }), fc.date({ noInvalidDate: true })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         values,
         (value) => isMessagePack(encode(value)) && !isMessagePack(encode(value).subarray(0, -1)),

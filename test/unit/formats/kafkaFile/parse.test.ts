@@ -1,6 +1,6 @@
 /** Tests the `.kafka` grammar, which matches "Tools for Apache Kafka", and the source range of every part. */
 import assert from 'node:assert/strict';
-import fastCheck from 'fast-check';
+import * as fastCheck from 'fast-check';
 import { parseKafkaFile } from '../../../../src/formats/kafkaFile/parse.ts';
 import type { KafkaFileBlock, TextSpan } from '../../../../src/formats/kafkaFile/syntax.ts';
 import { scaleRuns } from '../../../shortRun.ts';
@@ -203,8 +203,8 @@ describe('.kafka files: source ranges', () => {
     .array(fastCheck.tuple(line, fastCheck.constantFrom('\n', '\r\n', '\r')), { maxLength: 20 })
     .map((lines) => lines.flat().join(''));
 
-  it('gives each part the range of its text', () => {
-    fastCheck.assert(
+  it('gives each part the range of its text', async () => {
+    await fastCheck.assert(
       fastCheck.property(file, (text) => {
         for (const { start, end, block } of parseKafkaFile(text).blocks) {
           assert.ok(start <= end && end <= text.length);
@@ -223,8 +223,8 @@ describe('.kafka files: source ranges', () => {
     );
   });
 
-  it('produces ordered blocks that do not overlap', () => {
-    fastCheck.assert(
+  it('produces ordered blocks that do not overlap', async () => {
+    await fastCheck.assert(
       fastCheck.property(file, (text) => {
         const parsedBlocks = parseKafkaFile(text).blocks;
         for (const [index, block] of parsedBlocks.entries()) {
@@ -254,9 +254,9 @@ describe('.kafka files: incremental parsing', () => {
   );
   const pieces = fastCheck.array(piece, { maxLength: 30 }).map((all) => all.join(''));
 
-  it('returns the same result as a full parse', () => {
+  it('returns the same result as a full parse', async () => {
     const offset = fastCheck.nat(60);
-    fastCheck.assert(
+    await fastCheck.assert(
       fastCheck.property(pieces, offset, offset, pieces, (text, from, length, typed) => {
         const edited = text.slice(0, from) + typed + text.slice(from + length);
         assert.deepEqual(parseKafkaFile(edited, parseKafkaFile(text)), parseKafkaFile(edited));

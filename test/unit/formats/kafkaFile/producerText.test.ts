@@ -1,6 +1,6 @@
 /** Tests the conversion between the producer form and a PRODUCER block. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   emptyText,
   type HeaderText,
@@ -62,13 +62,13 @@ describe('ProducerText', () => {
     assert.deepEqual(readProducerText(writeProducerText(tombstone)), tombstone);
   });
 
-  it('renders the same record after a round trip, for any text', () => {
+  it('renders the same record after a round trip, for any text', async () => {
     const text = fc.oneof(
       fc.string({ unit: 'binary', minLength: 1 }),
       fc.constantFrom('topic: x', '-- x', '###', 'a\n### b', ' a ', 'a\r\nb', '\n', 'a: b'),
     );
     const key = fc.stringMatching(/^[a-z0-9é-]{1,20}$/u);
-    fc.assert(
+    await fc.assert(
       fc.property(key, text, (key, value) => {
         fc.pre(!value.includes('{{') && !value.includes('\0'));
         const before = planProducerText({ ...order, key, value });

@@ -1,7 +1,7 @@
 /** Tests which braces are template calls, which are errors and which are plain text. */
 
 import assert from 'node:assert/strict';
-import fastCheck from 'fast-check';
+import * as fastCheck from 'fast-check';
 import { fillPlaceholders } from '../../../../src/base/localizer.ts';
 import { readArguments } from '../../../../src/formats/kafkaFile/arguments.ts';
 import { escapeTemplate } from '../../../../src/formats/kafkaFile/literal.ts';
@@ -117,7 +117,7 @@ describe('template diagnostics', () => {
     it(JSON.stringify(text), () => assert.deepEqual(problems(text), [expected]));
   }
 
-  it('never throws and reports valid ranges for any text', () => {
+  it('never throws and reports valid ranges for any text', async () => {
     const token = fastCheck.constantFrom(
       '{{',
       '}}',
@@ -137,7 +137,7 @@ describe('template diagnostics', () => {
       '$timestamp',
       '😀',
     );
-    fastCheck.assert(
+    await fastCheck.assert(
       fastCheck.property(fastCheck.array(token, { maxLength: 20 }), (tokens) => {
         const text = tokens.join('');
         const template = parseTemplate(text);
@@ -152,8 +152,8 @@ describe('template diagnostics', () => {
     );
   });
 
-  it('leaves nested JSON without templates unchanged', () => {
-    fastCheck.assert(
+  it('leaves nested JSON without templates unchanged', async () => {
+    await fastCheck.assert(
       fastCheck.property(fastCheck.jsonValue({ stringUnit: 'grapheme-ascii' }), (value) => {
         const text = JSON.stringify(value);
         fastCheck.pre(!/"[^"]*[{}][^"]*"/.test(text));
@@ -187,7 +187,7 @@ describe('escapeTemplate', () => {
     assert.equal(renderTemplate(parseTemplate("{{'{{a}}'}} {{'a'}}"), 0), "{{a}} {{'a'}}");
   });
 
-  it('renders any escaped text unchanged and without problems', () => {
+  it('renders any escaped text unchanged and without problems', async () => {
     const pieces = [
       '{',
       '}',
@@ -205,7 +205,7 @@ describe('escapeTemplate', () => {
       '.',
     ];
     const text = fastCheck.array(fastCheck.constantFrom(...pieces), { maxLength: 12 });
-    fastCheck.assert(
+    await fastCheck.assert(
       fastCheck.property(text, (parts) => {
         const template = parseTemplate(escapeTemplate(parts.join('')));
         assert.deepEqual(template.problems, []);
@@ -249,8 +249,8 @@ describe('readArguments', () => {
     }
   });
 
-  it('round-trips any JSON value', () => {
-    fastCheck.assert(
+  it('round-trips any JSON value', async () => {
+    await fastCheck.assert(
       fastCheck.property(fastCheck.jsonValue({ maxDepth: 5 }), (value) => {
         assert.deepEqual(read(`${JSON.stringify(value)})`), [JSON.parse(JSON.stringify(value))]);
       }),

@@ -1,7 +1,7 @@
 /** Tests parsing property and pragma values, and the formats of keys and values. */
 
 import assert from 'node:assert/strict';
-import fastCheck from 'fast-check';
+import * as fastCheck from 'fast-check';
 import { fillPlaceholders } from '../../../../src/base/localizer.ts';
 import {
   type DataFormat,
@@ -214,13 +214,13 @@ describe('formats', () => {
     assert.equal(valueOrMessage(decodeWithFormat(Buffer.from('abc'), { name: 'none' })), '');
   });
 
-  it('round-trips numbers and strings', () => {
+  it('round-trips numbers and strings', async () => {
     const roundTrip = (name: string, text: string): void => {
       const bytes = encodeWithFormat(text, format(name));
       assert.ok('value' in bytes, `${name} ${text}`);
       assert.equal(valueOrMessage(decodeWithFormat(bytes.value, format(name))), text);
     };
-    fastCheck.assert(
+    await fastCheck.assert(
       fastCheck.property(
         fastCheck.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),
         fastCheck.integer(),
@@ -232,7 +232,7 @@ describe('formats', () => {
         },
       ),
     );
-    fastCheck.assert(
+    await fastCheck.assert(
       fastCheck.property(fastCheck.string({ unit: 'grapheme' }), (text) => {
         roundTrip('string', text);
         roundTrip('string(utf16le)', text);

@@ -1,6 +1,6 @@
 /** Tests that a text gives the same rows and items in pieces as in one string. */
 import assert from 'node:assert/strict';
-import fastCheck from 'fast-check';
+import * as fastCheck from 'fast-check';
 import { CsvRowStream, parseCsvRows } from '../../../../src/formats/messages/csv/csvText.ts';
 import { openJsonDocument } from '../../../../src/formats/messages/input/openJsonDocument.ts';
 import type { JsonItem } from '../../../../src/formats/messages/json/jsonDocument.ts';
@@ -25,7 +25,7 @@ function readItems(text: string): Iterable<JsonItem> {
 describe('a text in pieces', () => {
   const options = { seed: 1, numRuns: 500 };
 
-  it('has the same CSV rows', () => {
+  it('has the same CSV rows', async () => {
     const token = fastCheck.constantFrom('a', ',', '"', '""', ' ', '\n', '\r\n', 'x,y\n', 'x,"', '"\n');
     const property = fastCheck.property(fastCheck.array(token), (tokens) => {
       const pieces = ['a,b\n', ...tokens];
@@ -38,7 +38,7 @@ describe('a text in pieces', () => {
         expected,
       );
     });
-    fastCheck.assert(property, options);
+    await fastCheck.assert(property, options);
   });
 
   it('is read only as far as the requested CSV row', () => {
@@ -56,7 +56,7 @@ describe('a text in pieces', () => {
     assert.equal(window.text, 'abcdefghi');
   });
 
-  it('has the same JSON items', () => {
+  it('has the same JSON items', async () => {
     const property = fastCheck.property(
       fastCheck.array(fastCheck.jsonValue({ maxDepth: 2 }), { maxLength: 3 }),
       (values) => {
@@ -68,7 +68,7 @@ describe('a text in pieces', () => {
           );
       },
     );
-    fastCheck.assert(property, options);
+    await fastCheck.assert(property, options);
   });
 
   it('names the line of invalid JSON', () => {

@@ -1,5 +1,5 @@
 /** Generates edge-case messages for round-trip tests. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { RecordHeader } from '../../../../src/formats/messages/message.ts';
 
 const encoder = new TextEncoder();

@@ -1,6 +1,6 @@
 /** Tests that the key, the value and the headers of a message survive a round trip through every format. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseKafkaFile } from '../../../../src/formats/kafkaFile/parse.ts';
 import { type ProducerPlan, planProducer } from '../../../../src/formats/kafkaFile/plan.ts';
 import {
@@ -86,7 +86,7 @@ describe('message round trip', () => {
     for (const seed of [4711, extraSeed]) {
       it(`preserves a message in ${form}, seed ${seed}`, async () => {
         await fc.assert(
-          fc.asyncProperty(anyMessage, async (message) => {
+          fc.property(anyMessage, async (message) => {
             assert.deepEqual(toComparable(await roundTrip(message)), toComparable(message));
           }),
           { numRuns: scaleRuns(1000), seed },

@@ -1,6 +1,6 @@
 /** Tests merging the records of several partitions by timestamp. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 import { TimeMerge } from '../../../../src/formats/messages/timeMerge.ts';
 
@@ -21,8 +21,8 @@ const fetchResponses = fc.array(
 );
 
 describe('TimeMerge', () => {
-  it('returns all records in time order and keeps the order within each partition', () => {
-    fc.assert(
+  it('returns all records in time order and keeps the order within each partition', async () => {
+    await fc.assert(
       fc.property(fetchResponses, (responses) => {
         const merge = new TimeMerge([0, 1, 2, 3].map(inOrders));
         const counts = [0, 0, 0, 0];

@@ -3,7 +3,7 @@
  * related names.
  */
 import assert from 'node:assert/strict';
-import fastCheck from 'fast-check';
+import * as fastCheck from 'fast-check';
 import { auditNames, type NamingAudit } from '../../../../src/formats/naming/audit.ts';
 import { checkTopicName, getVerdict } from '../../../../src/formats/naming/check.ts';
 import { defaultConvention } from '../../../../src/formats/naming/convention.ts';
@@ -82,13 +82,13 @@ describe('auditNames', () => {
     assert.equal(names[0]?.findings[0]?.severity, 'warning');
   });
 
-  it('returns the same findings as checkTopicName with all names as context', () => {
+  it('returns the same findings as checkTopicName with all names as context', async () => {
     const part = fastCheck.constantFrom('shop', 'order', 'orders', 'event', 'created', 'v1', 'v2', 'prod');
     const separator = fastCheck.constantFrom('.', '_', '-');
     const name = fastCheck
       .tuple(fastCheck.array(part, { minLength: 1, maxLength: 5 }), separator)
       .map(([parts, delimiter]) => parts.join(delimiter));
-    fastCheck.assert(
+    await fastCheck.assert(
       fastCheck.property(fastCheck.uniqueArray(name, { maxLength: 25 }), (all) => {
         const context = { service: 'shop', existing: all.toSorted() };
         const { names } = runAudit(all);

@@ -2,7 +2,7 @@
  * Tests the check of a single topic name: the three levels of findings, their ranges and their suggestions.
  */
 import assert from 'node:assert/strict';
-import fastCheck from 'fast-check';
+import * as fastCheck from 'fast-check';
 import {
   checkTopicName,
   getRulerSegments,
@@ -319,8 +319,8 @@ describe('suggestions', () => {
 
   const anyName = fastCheck.stringMatching(/^[a-zA-Z0-9._-]{1,40}$/);
 
-  it('conform to the convention whenever they are complete', () => {
-    fastCheck.assert(
+  it('conform to the convention whenever they are complete', async () => {
+    await fastCheck.assert(
       fastCheck.property(anyName, fastCheck.constantFrom(undefined, 'ecommerce'), (name, service) => {
         for (const finding of checkTopicName(name, defaultConvention, { service })) {
           if (finding.suggestion !== undefined && isCompleteSuggestion(finding.suggestion)) {
@@ -337,8 +337,8 @@ describe('suggestions', () => {
     );
   });
 
-  it('match the ruler, and every finding has a range inside the name', () => {
-    fastCheck.assert(
+  it('match the ruler, and every finding has a range inside the name', async () => {
+    await fastCheck.assert(
       fastCheck.property(anyName, (name) => {
         const cells = getRulerSegments(name, defaultConvention);
         for (const finding of findings(name)) {
@@ -355,7 +355,7 @@ describe('suggestions', () => {
     );
   });
 
-  it('treat a name as conforming exactly if it matches the pattern of the convention', () => {
+  it('treat a name as conforming exactly if it matches the pattern of the convention', async () => {
     const segment = fastCheck.constantFrom(
       'order',
       'event',
@@ -374,7 +374,7 @@ describe('suggestions', () => {
       /^[a-z0-9]+([_-][a-z0-9]+)*\.[a-z0-9]+([_-][a-z0-9]+)*\.(event|cmd|log)\.[a-z0-9]+(_[a-z0-9]+)*\.v[1-9]\d*$/;
     const hasNumericSegment = (name: string) => name.split('.').some((text) => /^\d+$/.test(text));
     const environment = (name: string) => /^dev\.|^[^.]*\.dev\./.test(name);
-    fastCheck.assert(
+    await fastCheck.assert(
       fastCheck.property(fastCheck.array(segment, { minLength: 5, maxLength: 5 }), (segments) => {
         const name = segments.join('.');
         const expected = pattern.test(name) && !hasNumericSegment(name) && !environment(name);

@@ -3,7 +3,7 @@
  * the findings.
  */
 import assert from 'node:assert/strict';
-import fastCheck from 'fast-check';
+import * as fastCheck from 'fast-check';
 import { checkTopicName } from '../../../../src/formats/naming/check.ts';
 import { defaultConvention, type NamingConvention } from '../../../../src/formats/naming/convention.ts';
 import { NameIndex } from '../../../../src/formats/naming/nameIndex.ts';
@@ -181,8 +181,8 @@ describe('NameIndex', () => {
   const letters = fastCheck.constantFrom(...'ab._-v1');
   const name = fastCheck.string({ unit: letters, minLength: 1, maxLength: 9 });
 
-  it('gives the same findings with the related names as with all names', () => {
-    fastCheck.assert(
+  it('gives the same findings with the related names as with all names', async () => {
+    await fastCheck.assert(
       fastCheck.property(fastCheck.uniqueArray(name, { minLength: 2, maxLength: 40 }), (names) => {
         const index = new NameIndex();
         for (const topicName of names) index.add(topicName);
@@ -197,7 +197,7 @@ describe('NameIndex', () => {
     );
   });
 
-  it('finds every typo and spelling variant', () => {
+  it('finds every typo and spelling variant', async () => {
     const word = fastCheck.constantFrom(
       'order',
       'odrer',
@@ -212,7 +212,7 @@ describe('NameIndex', () => {
     const names = fastCheck
       .array(fastCheck.tuple(word, separator), { minLength: 1, maxLength: 3 })
       .map((parts) => `${parts.flat().join('')}x`);
-    fastCheck.assert(
+    await fastCheck.assert(
       fastCheck.property(fastCheck.uniqueArray(names, { minLength: 2, maxLength: 30 }), (all) => {
         const index = new NameIndex();
         for (const topicName of all) index.add(topicName);

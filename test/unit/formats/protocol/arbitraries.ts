@@ -1,5 +1,5 @@
 /** Generates fast-check values for any message from its schema. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { AnyField, Fields } from '../../../../src/formats/protocol/schema.ts';
 
 const utf8 = new TextDecoder();

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ProtocolError, Reader, Writer } from '../../../../src/formats/protocol/bytes.ts';
 
 const readerFromHex = (hex: string): Reader => new Reader(Buffer.from(hex.replaceAll(' ', ''), 'hex'));
@@ -116,9 +116,9 @@ describe('Writer', () => {
     assert.deepEqual([...(parts[2] ?? [])], [2, 3]);
   });
 
-  it('preserves order and length for any sequence of writes', () => {
+  it('preserves order and length for any sequence of writes', async () => {
     const pieces = fc.array(fc.uint8Array({ maxLength: 1_500 }).map((array) => Buffer.from(array)));
-    fc.assert(
+    await fc.assert(
       fc.property(pieces, fc.integer(), (buffers, number) => {
         const writer = new Writer();
         for (const buffer of buffers) {

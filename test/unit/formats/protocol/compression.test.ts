@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { codecs } from '../../../../src/formats/compression/codecs.ts';
 import {
   type CompressionCodec,
@@ -56,8 +56,8 @@ for (const codec of allCodecs) {
       );
     });
 
-    it('round-trips any payload', () => {
-      fc.assert(
+    it('round-trips any payload', async () => {
+      await fc.assert(
         fc.property(payload, (bytes) => {
           assert.ok(codecs.decompress(codec, codecs.compress(codec, bytes), megabyte).equals(bytes));
         }),
@@ -94,10 +94,10 @@ for (const codec of allCodecs) {
       }
     });
 
-    it('survives many malformed inputs and works afterwards', () => {
+    it('survives many malformed inputs and works afterwards', async () => {
       const bytes = Buffer.from('the quick brown fox, the quick brown dog, the quick brown fox'.repeat(30));
       const compressed = codecs.compress(codec, bytes);
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.array(fc.tuple(fc.nat(compressed.length - 1), fc.nat(255)), { minLength: 1 }),
           (changes) => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { crc32c, crc32cScript, getCrc32cEngine } from '../../../../src/formats/protocol/crc32c.ts';
 
 /** A bit-by-bit reference implementation. */
@@ -35,8 +35,8 @@ describe('crc32c', () => {
     assert.equal(getCrc32cEngine(), 'wasm');
   });
 
-  it('matches the reference for every length and alignment in both engines', () => {
-    fc.assert(
+  it('matches the reference for every length and alignment in both engines', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 700 }), fc.nat(40), fc.nat(40), (bytes, from, fromEnd) => {
         const start = Math.min(from, bytes.length);
         const end = Math.max(start, bytes.length - fromEnd);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ProtocolError, Reader } from '../../../../src/formats/protocol/bytes.ts';
 import {
   decodeRequestHeader,
@@ -25,9 +25,9 @@ const toFrame = (payload: Uint8Array): Buffer => {
 };
 
 describe('FrameReader', () => {
-  it('returns the same frames however the stream is split', () => {
+  it('returns the same frames however the stream is split', async () => {
     const payloads = fc.array(fc.uint8Array({ maxLength: 300 }));
-    fc.assert(
+    await fc.assert(
       fc.property(payloads, fc.array(fc.integer({ min: 1, max: 90 }), { minLength: 1 }), (frames, sizes) => {
         const stream = Buffer.concat(frames.map(toFrame));
         const reader = new FrameReader(300);
@@ -87,8 +87,8 @@ describe('headers', () => {
   const clientIds = fc.option(fc.string({ unit: 'grapheme-ascii', maxLength: 30 }));
   const header = fc.record({ correlationId: fc.integer(), clientId: clientIds });
 
-  it('round-trips a request header and body', () => {
-    fc.assert(
+  it('round-trips a request header and body', async () => {
+    await fc.assert(
       fc.property(header, fc.integer({ min: 0, max: heartbeatApi.maxVersion }), (value, version) => {
         const body = { groupId: 'g', generationId: 1, memberId: 'm', groupInstanceId: null };
         const [frame] = split(encodeRequestFrame(heartbeatApi, version, value, body));

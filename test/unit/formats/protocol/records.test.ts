@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   decodeControlKey,
   encodeControlKey,
@@ -154,8 +154,8 @@ describe('records', () => {
     );
   });
 
-  it('round-trips any records', () => {
-    fc.assert(
+  it('round-trips any records', async () => {
+    await fc.assert(
       fc.property(fc.array(newRecord, { maxLength: 12 }), fc.nat(2 ** 50), (records, baseOffset) => {
         const batch = encodeBatch({ records, baseOffset });
         assert.equal(header.batchSizeAt(batch, 0), batch.length);
@@ -210,8 +210,8 @@ describe('malformed records', () => {
     }
   });
 
-  it('decodes or throws a RecordError for mutated bytes', () => {
-    fc.assert(
+  it('decodes or throws a RecordError for mutated bytes', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(javaBatch.length - 1), fc.nat(255)), { minLength: 1, maxLength: 8 }),
         (changes) => {
@@ -224,8 +224,8 @@ describe('malformed records', () => {
     );
   });
 
-  it('decodes or throws a RecordError for random bytes', () => {
-    fc.assert(
+  it('decodes or throws a RecordError for random bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => decodesOrRejects(Buffer.from(bytes))),
       { numRuns: scaleRuns(2000) },
     );

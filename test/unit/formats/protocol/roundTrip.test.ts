@@ -5,7 +5,7 @@
 // @slow
 
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ProtocolError, zeroUuid } from '../../../../src/formats/protocol/bytes.ts';
 import { allApis, allRecords } from '../../../../src/formats/protocol/messages/all.ts';
 import {
@@ -27,8 +27,8 @@ const seed = 2_026;
 
 describe('every message in every version', () => {
   for (const message of messages) {
-    it(`round-trips ${message.name}`, () => {
-      forEachVersion(message, 10, (version, value, bytes) => {
+    it(`round-trips ${message.name}`, async () => {
+      await forEachVersion(message, 10, (version, value, bytes) => {
         assert.deepEqual(
           decodeMessage(message, version, bytes),
           withDefaults(message.struct.fields, version, value),
@@ -36,17 +36,17 @@ describe('every message in every version', () => {
       });
     });
 
-    it(`rejects a truncated ${message.name}`, () => {
-      forEachVersion(message, 1, (version, _value, bytes) => {
+    it(`rejects a truncated ${message.name}`, async () => {
+      await forEachVersion(message, 1, (version, _value, bytes) => {
         for (const length of selectCases([...bytes.keys()], version)) {
           assert.throws(() => decodeMessage(message, version, bytes.subarray(0, length)), ProtocolError);
         }
       });
     });
 
-    it(`rejects a corrupt ${message.name} or decodes it to an encodable value`, () => {
-      forEachVersion(message, 5, (version, _value, bytes) => {
-        fc.assert(
+    it(`rejects a corrupt ${message.name} or decodes it to an encodable value`, async () => {
+      await forEachVersion(message, 5, async (version, _value, bytes) => {
+        await fc.assert(
           fc.property(fc.array(damage(bytes.length), { minLength: 1, maxLength: 3 }), (changes) => {
             const damaged = Buffer.from(bytes);
             for (const [at, byte] of changes) damaged[at] = byte;
@@ -60,8 +60,8 @@ describe('every message in every version', () => {
 });
 
 describe('random bytes', () => {
-  it('decode or throw a ProtocolError for every message', () => {
-    fc.assert(
+  it('decode or throw a ProtocolError for every message', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...messages), fc.uint8Array({ maxLength: 200 }), (message, noise) => {
         for (let version = message.minVersion; version <= message.maxVersion; version++) {
           expectErrorOrValue(message, version, Buffer.from(noise));
@@ -72,15 +72,15 @@ describe('random bytes', () => {
   });
 });
 
-function forEachVersion(
+async function forEachVersion(
   message: Message<AnyStruct>,
   numRuns: number,
-  check: (version: number, value: Readonly<Record<string, unknown>>, bytes: Buffer) => void,
-): void {
+  check: (version: number, value: Readonly<Record<string, unknown>>, bytes: Buffer) => Promise<void> | void,
+): Promise<void> {
   for (let version = message.minVersion; version <= message.maxVersion; version++) {
     const values = arbitraryFields(message.struct.fields, version);
-    for (const value of fc.sample(values, { numRuns: scaleRuns(numRuns), seed: seed + version })) {
-      check(version, value, Buffer.concat(encodeMessage(message, version, value)));
+    for (const value of await fc.sample(values, { numRuns: scaleRuns(numRuns), seed: seed + version })) {
+      await check(version, value, Buffer.concat(encodeMessage(message, version, value)));
     }
   }
 }

@@ -1,6 +1,6 @@
 /** Tests the union branch that a number selects, and Debezium's variable-scale decimals. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readAvro } from '../../../../src/formats/schema/avro/avro.ts';
 import type { Schema } from '../../../../src/formats/schema/schema.ts';
 import { scaleRuns } from '../../../shortRun.ts';
@@ -48,14 +48,14 @@ describe('numbers in Avro unions', () => {
     });
   }
 
-  it('reproduces the bytes of every float and double', () => {
+  it('reproduces the bytes of every float and double', async () => {
     const schema = toSchema(['float', 'double', 'long', decimal]);
     const wrapped = fc.oneof(
       fc.float({ noNaN: true, noDefaultInfinity: true }).map((float) => ({ float })),
       fc.maxSafeInteger().map((float) => ({ float })),
       fc.double({ min: -1e22, max: 1e22, noNaN: true }).map((double) => ({ double })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(wrapped, (value) => {
         const bytes = encode(schema, JSON.stringify(value));
         assert.deepEqual(encode(schema, schema.decode(bytes)), bytes);

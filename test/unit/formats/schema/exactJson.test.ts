@@ -1,6 +1,6 @@
 /** Tests the JSON parser and printer that preserve source ranges and number precision. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   getMember,
   type JsonNode,
@@ -63,15 +63,15 @@ describe('exact JSON', () => {
     assert.equal(printJson(toJsonNode([Number.NaN, 2n ** 80n])), '["NaN",1208925819614629174706176]');
   });
 
-  it('accepts and rejects the same texts as JSON.parse', () => {
-    fc.assert(
+  it('accepts and rejects the same texts as JSON.parse', async () => {
+    await fc.assert(
       fc.property(fc.json(), (text) => {
         assert.deepEqual(JSON.parse(printJson(read(text))), JSON.parse(text));
       }),
       { seed: 18, numRuns: scaleRuns(300) },
     );
     const piece = fc.constantFrom(...'{}[]:,"\\ 01-+.eEtrufalsn\n'.split(''), 'null', '"a"', '\\u00e9');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 8 }), (pieces) => {
         const text = pieces.join('');
         let expected: unknown;

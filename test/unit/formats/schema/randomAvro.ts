@@ -1,5 +1,6 @@
 /** Generates random Avro schemas, each with a random value encoded as the Apache Avro libraries encode it. */
-import fc, { type GeneratorValue } from 'fast-check';
+import type { GeneratorValue } from 'fast-check';
+import * as fc from 'fast-check';
 import { AvroWriter } from '../../../../src/formats/schema/avro/bytes.ts';
 import { decimalBytes } from '../../../../src/formats/schema/avro/decimals.ts';
 

@@ -3,7 +3,7 @@
  * Python.
  */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   confluentFrame,
   type RecordHeader,
@@ -103,9 +103,9 @@ describe('schema frames', () => {
     assert.deepEqual(frame && readMessageIndexes(frame), { indexes: [2], body: hex('0a') });
   });
 
-  it('round-trips Confluent frames', () => {
+  it('round-trips Confluent frames', async () => {
     const indexes = fc.option(fc.array(fc.nat(100_000), { minLength: 1, maxLength: 5 }), { nil: undefined });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 0x7fffffff }), fc.uint8Array(), indexes, (id, body, path) => {
         const frame = readFrame('value', confluentFrame(id, body, path), []);
         // A small ID followed by 32 hex digits is read as an Azure frame.

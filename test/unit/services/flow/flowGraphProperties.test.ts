@@ -1,6 +1,6 @@
 /** Tests the invariants of the flow graph with random code and traffic. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { buildFlowGraph } from '../../../../src/services/flow/buildFlowGraph.ts';
 import { createGroup, createInput, createPublisher } from './flowSamples.ts';
 
@@ -47,8 +47,8 @@ const inputs = fc
   .map((values) => createInput(...values));
 
 describe('the flow graph of any input', () => {
-  it('has a reading for every group, and refers only to its own nodes', () => {
-    fc.assert(
+  it('has a reading for every group, and refers only to its own nodes', async () => {
+    await fc.assert(
       fc.property(inputs, (input) => {
         const { nodes, edges, readings } = buildFlowGraph(input);
         const types = new Map(nodes.map(({ id, type }) => [id, type]));
@@ -62,8 +62,8 @@ describe('the flow graph of any input', () => {
     );
   });
 
-  it('shows every topic of the cluster once, except internal topics', () => {
-    fc.assert(
+  it('shows every topic of the cluster once, except internal topics', async () => {
+    await fc.assert(
       fc.property(inputs, (input) => {
         const { nodes } = buildFlowGraph(input);
         const shown = [
@@ -76,8 +76,8 @@ describe('the flow graph of any input', () => {
     );
   });
 
-  it('does not depend on the order of the input', () => {
-    fc.assert(
+  it('does not depend on the order of the input', async () => {
+    await fc.assert(
       fc.property(inputs, (input) => {
         const reversed = {
           ...input,

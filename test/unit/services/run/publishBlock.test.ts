@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fastCheck from 'fast-check';
+import * as fastCheck from 'fast-check';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { localError } from '../../../../src/client/errors.ts';
 import { SendError } from '../../../../src/client/produce/send/sendError.ts';
@@ -123,7 +123,7 @@ describe('publishing a block', () => {
 
   it('escapes values inside JSON strings and does not expand templates in them', async () => {
     const unit = fastCheck.constantFrom('"', '\\', '\n', "'", '{{a}}', '$&', '가');
-    const property = fastCheck.asyncProperty(fastCheck.string({ unit, minLength: 1 }), async (X) => {
+    const property = fastCheck.property(fastCheck.string({ unit, minLength: 1 }), async (X) => {
       const { keys, values } = await run(`${blockHeader}key: {{env.X}}\n{"a":"\\"{{env.X}}"}`, {
         env: { X },
       });

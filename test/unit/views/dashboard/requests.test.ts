@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { clusterRequest } from '../../../../src/views/dashboard/cluster/clusterRequests.ts';
 import { comparisonRequest } from '../../../../src/views/dashboard/comparison/comparisonProtocol.ts';
 import type { DashboardRequest } from '../../../../src/views/dashboard/dashboardProtocol.ts';
@@ -165,10 +165,10 @@ describe('webview requests', () => {
     it(`rejects ${description}`, () => assert.equal(parse(message), undefined));
   }
 
-  it('does not throw for any input', () => {
+  it('does not throw for any input', async () => {
     const types = fc.constantFrom(...validRequests.map((message) => message.type));
-    fc.assert(fc.property(fc.anything(), (value) => void parse(value)));
-    fc.assert(
+    await fc.assert(fc.property(fc.anything(), (value) => void parse(value)));
+    await fc.assert(
       fc.property(types, fc.object(), (type, rest) => {
         const parsed = parse({ ...rest, type });
         return parsed === undefined || parsed.type === type;

@@ -1,6 +1,6 @@
 /** Tests that a tree diff covers every changed node and nothing else. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { diffTrees, type TreeNode } from '../../../../src/views/sidebar/tree.ts';
 import { indexTree } from './indexTree.ts';
 
@@ -38,9 +38,9 @@ describe('diffTrees', () => {
     assert.deepEqual(diffTrees([node('a')], [node('b')]), { root: true, ids: [] });
   });
 
-  it('yields the new tree when the returned nodes are refreshed, for any change', () => {
+  it('yields the new tree when the returned nodes are refreshed, for any change', async () => {
     const tree = level(level(level(fc.constant(undefined), 0), 3), 3);
-    fc.assert(
+    await fc.assert(
       fc.property(tree, tree, (oldShape, newShape) => {
         const [before, after] = [[build(oldShape, '')], [build(newShape, '')]];
         const { root, ids } = diffTrees(before, after);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   describeGroupEvent,
   layOutFlags,
@@ -49,9 +49,9 @@ describe('layOutFlags', () => {
     assert.deepEqual(slots(korean, 760), ['left 0', 'right 0']);
   });
 
-  it('never overlaps flags and represents every event', () => {
+  it('never overlaps flags and represents every event', async () => {
     const fractions = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 40, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(fractions, fc.integer({ min: 300, max: 2_000 }), (generated, width) => {
         const flags = layOutFlags(
           labelsAt(...generated.toSorted((fraction, other) => fraction - other)),

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   fitSpanMs,
   listTicks,
@@ -9,8 +9,8 @@ import {
 } from '../../../../webview/groups/scale.ts';
 
 describe('chart scale', () => {
-  it('has two to five round ticks that cover the highest value', () => {
-    fc.assert(
+  it('has two to five round ticks that cover the highest value', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 10_000_000 }), (highest) => {
         const scale = nextScale(undefined, highest, 0);
         const ticks = listTicks(scale);
@@ -76,9 +76,9 @@ describe('time axis', () => {
 });
 
 describe('spreadLabels', () => {
-  it('separates labels, keeping them in order and within bounds', () => {
+  it('separates labels, keeping them in order and within bounds', async () => {
     const anyPositions = fc.array(fc.float({ min: 0, max: 200, noNaN: true }), { maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(anyPositions, (positions) => {
         const placed = spreadLabels(positions, 16, 200);
         const inOrder = positions

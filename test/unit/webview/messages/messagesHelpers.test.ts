@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formatTimestamp } from '../../../../webview/format/format.ts';
 import { isUtc } from '../../../../webview/format/timeZone.ts';
 import {
@@ -56,8 +56,8 @@ describe('value rendering', () => {
     assert.deepEqual(kinds, ['key "a"', 'string "b"', 'key "c"', 'number -1.5e3', 'key "d"', 'word null']);
   });
 
-  it('preserves the JSON value and every digit', () => {
-    fc.assert(
+  it('preserves the JSON value and every digit', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         const text = JSON.stringify(value);
         assert.deepEqual(JSON.parse(toTexts(prettyLines(text)).join('\n')), JSON.parse(text));
@@ -66,9 +66,9 @@ describe('value rendering', () => {
     assert.deepEqual(toTexts(prettyLines('[12345678901234567890.10, [1]]'))[1], '  12345678901234567890.10,');
   });
 
-  it('does not throw for truncated or invalid JSON', () => {
-    fc.assert(fc.property(fc.string(), (text) => void [...prettyLines(text)]));
-    fc.assert(
+  it('does not throw for truncated or invalid JSON', async () => {
+    await fc.assert(fc.property(fc.string(), (text) => void [...prettyLines(text)]));
+    await fc.assert(
       fc.property(
         fc.jsonValue(),
         fc.nat(200),
@@ -224,8 +224,8 @@ describe('saved state of the Messages view', () => {
     assert.equal(parseSavedState({ otherFilters: Array(60).fill({}) }).otherFilters.length, 50);
   });
 
-  it('replaces invalid fields with defaults', () => {
-    fc.assert(fc.property(fc.anything(), (value) => void parseSavedState(value)));
+  it('replaces invalid fields with defaults', async () => {
+    await fc.assert(fc.property(fc.anything(), (value) => void parseSavedState(value)));
     const { query, formats, widths } = parseSavedState({
       query: { topic: 1, from: { kind: 'offset', offset: -1 }, partitions: ['a'] },
       formats: { a: 'xml' },

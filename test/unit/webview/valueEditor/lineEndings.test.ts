@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { history, redo, undo } from '@codemirror/commands';
 import type { Transaction } from '@codemirror/state';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createExactState, readExactValue } from '../../../../webview/valueEditor/lineEndings.ts';
 
 describe('the line endings of the value editor', () => {
@@ -14,10 +14,10 @@ describe('the line endings of the value editor', () => {
     assert.equal(readExactValue(state), 'a\r\nx\r\nb\ny\nc\rd');
   });
 
-  it('restores the exact text with Undo and Redo', () => {
+  it('restores the exact text with Undo and Redo', async () => {
     const text = fc.string({ unit: fc.constantFrom('a', '\n', '\r\n', '\r') });
     const edit = fc.tuple(fc.nat(9), fc.nat(3), fc.constantFrom('', 'b', '\n'));
-    fc.assert(
+    await fc.assert(
       fc.property(text, fc.array(edit), (value, edits) => {
         let state = createExactState(value, history());
         const dispatch = (transaction: Transaction): void => {

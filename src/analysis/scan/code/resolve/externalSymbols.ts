@@ -209,7 +209,7 @@ export function findChainRoot(expression: Expression): Reference | undefined {
 /** Returns the name of the member that follows the root of a chain. */
 function findFirstMember(expression: Expression): string | undefined {
   let memberName: string | undefined;
-  for (let link = expression; link.kind === 'member' || link.kind === 'call'; ) {
+  for (let link = expression; link.kind === 'member' || link.kind === 'call';) {
     if (link.kind === 'member') memberName = link.name;
     link = link.kind === 'member' ? link.object : link.callee;
   }

@@ -57,7 +57,7 @@ function repartitionCounts(
   const sinks = subtopologies.flatMap((subtopology) =>
     subtopology.repartitionSinkTopics.map((topic) => ({ topic, subtopology })),
   );
-  for (let unresolved = sinks; unresolved.length > 0; ) {
+  for (let unresolved = sinks; unresolved.length > 0;) {
     const remaining = unresolved.filter(({ topic, subtopology }) => {
       if (counts.has(topic)) return false;
       const count = Math.max(

@@ -15,7 +15,7 @@ import { readInput } from './readInput.ts';
 function splitRandomly(bytes: Buffer): readonly Buffer[] {
   const random = seededRandom(1);
   const chunks: Buffer[] = [];
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const end = start + 1 + Math.floor(random() ** 4 * 100_000);
     chunks.push(bytes.subarray(start, end));
     start = end;

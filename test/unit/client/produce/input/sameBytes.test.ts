@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import iconv from 'iconv-lite';
 import { englishLocalizer as l10n } from '../../../../../src/base/localizer.ts';
 import { MessageFile } from '../../../../../src/client/produce/input/messageFile.ts';
@@ -136,7 +136,7 @@ function openFile(bytes: Buffer, reading: Reading): MessageFile {
 describe('the same bytes', () => {
   for (const [name, layout] of Object.entries(layouts)) {
     it(`of ${name} give the same result in any chunks, in a pipe and in the preview`, async () => {
-      const property = fc.asyncProperty(sample, async (drawn) => {
+      const property = fc.property(sample, async (drawn) => {
         const { bytes, reading } = save(layout, drawn);
         const expected = await readChunks([bytes], reading);
         assert.ok(expected.messages.length > 0 || expected.error !== '');
@@ -150,7 +150,7 @@ describe('the same bytes', () => {
     });
 
     it(`of ${name} give the same messages if the rows repeat beyond the spool's memory`, async () => {
-      const property = fc.asyncProperty(sample, async (drawn) => {
+      const property = fc.property(sample, async (drawn) => {
         // An open quote would be closed by its own copy.
         const cells = [...drawn.cells.map((cell) => cell.replace(/(^|[;\n] ?)"/g, '$1')), 'x'.repeat(2000)];
         const small = save(layout, { ...drawn, cells });

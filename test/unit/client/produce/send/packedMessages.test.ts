@@ -1,6 +1,6 @@
 /** Tests that packed messages yield the same batches and partitions as the messages themselves. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { PackedMessages } from '../../../../../src/client/produce/send/packedMessages.ts';
 import { hashKey } from '../../../../../src/client/produce/send/partitioner.ts';
 import { encodeBatch } from '../../../../../src/formats/protocol/records.ts';
@@ -18,7 +18,7 @@ const message = fc.record({
 });
 
 describe('PackedMessages', () => {
-  it('encodes any selection of its messages like encodeBatch', () => {
+  it('encodes any selection of its messages like encodeBatch', async () => {
     const property = fc.property(fc.array(message, { minLength: 1 }), (messages) => {
       const packed = new PackedMessages();
       for (const added of messages) packed.add(added, added.partition);
@@ -35,7 +35,7 @@ describe('PackedMessages', () => {
       const producer = { producerId: 7, producerEpoch: 1, baseSequence: 30 };
       assert.deepEqual(packed.encodeBatch(indexes, nowMs, producer), encodeBatch({ records, ...producer }));
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
   it('counts the data and 40 bytes per message as its memory', () => {

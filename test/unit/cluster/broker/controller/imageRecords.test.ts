@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { diffImages } from '../../../../../src/cluster/broker/controller/diffImages.ts';
 import { imageRecords } from '../../../../../src/cluster/broker/controller/imageRecords.ts';
 import {
@@ -232,8 +232,8 @@ function getContents(image: MetadataImage): unknown {
 }
 
 describe('imageRecords', () => {
-  it('restores the same image for any history and any target image', () => {
-    fc.assert(
+  it('restores the same image for any history and any target image', async () => {
+    await fc.assert(
       fc.property(steps, steps, (history, other) => {
         const image = replay(new MetadataImage(), history);
         const loaded = replay(new MetadataImage(), other);
@@ -259,8 +259,8 @@ describe('imageRecords', () => {
     assert.deepEqual(types, ['RegisterBroker', 'Topic', 'Partition', 'Partition', 'ProducerIds']);
   });
 
-  it('shares no mutable state with the source image', () => {
-    fc.assert(
+  it('shares no mutable state with the source image', async () => {
+    await fc.assert(
       fc.property(steps, steps, (history, more) => {
         const image = replay(new MetadataImage(), history);
         const loaded = new MetadataImage();
@@ -274,8 +274,8 @@ describe('imageRecords', () => {
 });
 
 describe('diffImages', () => {
-  it('reports every deleted topic and every changed partition, broker and config', () => {
-    fc.assert(
+  it('reports every deleted topic and every changed partition, broker and config', async () => {
+    await fc.assert(
       fc.property(steps, laterSteps, (history, more) => {
         const before = replay(new MetadataImage(), history);
         const after = replay(before.clone(), more);

@@ -1,6 +1,6 @@
 /** Tests partition changes, modelled on Kafka's PartitionChangeBuilder (KIP-966). */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   mergePartition,
   noLeaderChange,
@@ -171,9 +171,9 @@ describe('changePartition: eligible leader replicas', () => {
     assert.deepEqual(roles(after), [2, [2], [], []]);
   });
 
-  it('never loses committed records, because a cleanly elected leader comes from the ISR or ELR', () => {
+  it('never loses committed records, because a cleanly elected leader comes from the ISR or ELR', async () => {
     const brokers = fc.subarray([1, 2, 3, 4, 5]);
-    fc.assert(
+    await fc.assert(
       fc.property(brokers, brokers, brokers, fc.nat(4), fc.integer({ min: 1, max: 3 }), (...drawn) => {
         const [isr, alive, leaving, at, minIsr] = drawn;
         fc.pre(isr.length > 0);

@@ -1,6 +1,6 @@
 /** Tests that replica placement spreads leaders and followers evenly and uses fenced brokers last. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { placeReplicas } from '../../../../../src/cluster/broker/controller/placement.ts';
 
 describe('placeReplicas', () => {
@@ -33,7 +33,7 @@ describe('placeReplicas', () => {
     assert.deepEqual([...new Set(placed.map(([, , third]) => third))].sort(), [2, 4]);
   });
 
-  it('uses each broker at most once per partition, and spreads leaders and replicas evenly', () => {
+  it('uses each broker at most once per partition, and spreads leaders and replicas evenly', async () => {
     const counts = fc.record({
       brokers: fc.integer({ min: 1, max: 9 }),
       fenced: fc.integer({ min: 0, max: 3 }),
@@ -41,7 +41,7 @@ describe('placeReplicas', () => {
       factor: fc.integer({ min: 1, max: 9 }),
       start: fc.nat(8),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(counts, ({ brokers, fenced, partitions, factor, start }) => {
         const alive = Array.from({ length: brokers }, (_, index) => index + 1);
         const dead = Array.from({ length: fenced }, (_, index) => 100 + index);

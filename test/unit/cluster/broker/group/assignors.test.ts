@@ -1,6 +1,6 @@
 /** Tests that the KIP-848 assignors produce complete, balanced and sticky assignments. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Assignor, Subscriber } from '../../../../../src/cluster/broker/group/consumer/assignor.ts';
 import { groupByTopic } from '../../../../../src/cluster/broker/group/consumer/partitions.ts';
 import { assignRanges } from '../../../../../src/cluster/broker/group/consumer/rangeAssignor.ts';
@@ -94,9 +94,9 @@ describe('uniform', () => {
 });
 
 for (const [name, assign] of Object.entries({ range: assignRanges, uniform: assignUniformly })) {
-  it(`${name} assigns every partition to exactly one subscriber, for any previous assignment`, () => {
+  it(`${name} assigns every partition to exactly one subscriber, for any previous assignment`, async () => {
     const subscriptions = fc.array(fc.subarray(['a', 'b', 'c']), { minLength: 1, maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(subscriptions, subscriptions, (before, after) => {
         const names = after.map((ids) => ids.join(''));
         const assigned = reassign(assign, subscribers(...before.map((ids) => ids.join(''))), names);

@@ -3,7 +3,7 @@
  * fail or are lost in a failover. The invariants are checked after every step.
  */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type {
   JoinGroupResponse,
   SyncGroupResponse,
@@ -276,8 +276,8 @@ class GroupSimulation {
 }
 
 describe('classic group properties', () => {
-  it('never gives a partition two owners in a generation, decreases the generation or leaves a request pending', () => {
-    fc.assert(
+  it('never gives a partition two owners in a generation, decreases the generation or leaves a request pending', async () => {
+    await fc.assert(
       fc.property(actions, (steps) => {
         const simulation = new GroupSimulation();
         for (const step of steps) {
@@ -290,8 +290,8 @@ describe('classic group properties', () => {
     );
   });
 
-  it('becomes stable with an assignment for every member if all members follow the protocol', () => {
-    fc.assert(
+  it('becomes stable with an assignment for every member if all members follow the protocol', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 8 }),
         fc.array(fc.nat({ max: 2_999 }), { maxLength: 8 }),

@@ -3,7 +3,7 @@
  * coordinator.
  */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { scaleRuns } from '../../../../shortRun.ts';
 import { ShardHarness } from './shardHarness.ts';
 import { FakeTopics, settle, streamsOptions, TestStreamThread } from './streamsHarness.ts';
@@ -94,7 +94,7 @@ class Application {
 }
 
 describe('Streams group properties', () => {
-  it('never gives a task two owners, and eventually assigns all tasks', () => {
+  it('never gives a task two owners, and eventually assigns all tasks', async () => {
     const action = fc.constantFrom<SimulationStep[0]>(
       'join',
       'join',
@@ -108,7 +108,7 @@ describe('Streams group properties', () => {
       'wait',
     );
     const steps = fc.array(fc.tuple(action, fc.nat(50)), { maxLength: 60, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (all) => {
         const application = new Application();
         for (const step of all) application.apply(step);

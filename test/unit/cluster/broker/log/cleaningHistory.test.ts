@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Log } from '../../../../../src/cluster/broker/log/log.ts';
 import { codecs } from '../../../../../src/formats/compression/codecs.ts';
 import { crc32c } from '../../../../../src/formats/protocol/crc32c.ts';
@@ -251,8 +251,8 @@ class History {
 }
 
 describe('Log: random operations on a compacted log', () => {
-  it('keeps the latest record of each key at its offset, and keeps tombstones until they expire', () => {
-    fc.assert(
+  it('keeps the latest record of each key at its offset, and keeps tombstones until they expire', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(1, 250, 600),
         fc.array(step, { minLength: 5, maxLength: 60, size: 'max' }),

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Log } from '../../../../../src/cluster/broker/log/log.ts';
 import * as header from '../../../../../src/formats/protocol/recordBatch.ts';
 import { encodeBatch } from '../../../../../src/formats/protocol/records.ts';
@@ -192,14 +192,14 @@ function scaleToRange(where: number, from: number, to: number): number {
 }
 
 describe('Log: random operations', () => {
-  it('matches a naive model on the leader and on a follower that shares its buffers', () => {
+  it('matches a naive model on the leader and on a follower that shares its buffers', async () => {
     const readArguments = fc.tuple(
       fc.nat(10_000),
       fc.constantFrom(0, 100, 5000, 150_000, unlimitedBytes),
       fc.nat(300),
       fc.boolean(),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(step, readArguments), { minLength: 5, maxLength: 80, size: 'max' }),
         (steps) => {

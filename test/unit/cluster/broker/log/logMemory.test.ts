@@ -78,14 +78,14 @@ describe('LogMemory', () => {
     assert.ok(before - memory.heldBytes > 200_000);
   });
 
-  it('stays accurate after any sequence of operations', () => {
+  it('stays accurate after any sequence of operations', async () => {
     const step = fc.oneof(
       fc.record({ kind: fc.constant('append' as const), value: fc.integer({ min: 1, max: 3000 }) }),
       fc.record({ kind: fc.constant('copy' as const), value: fc.constant(0) }),
       fc.record({ kind: fc.constant('advance' as const), value: fc.integer({ min: 0, max: 30 }) }),
       fc.record({ kind: fc.constant('truncate' as const), value: fc.integer({ min: 0, max: 30 }) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40, size: 'max' }), (steps) => {
         const memory = new LogMemory();
         const host = new LogHost({ memory });

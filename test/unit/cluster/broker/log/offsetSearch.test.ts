@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Log } from '../../../../../src/cluster/broker/log/log.ts';
 import { LogHost } from '../../../../../src/cluster/broker/log/logHost.ts';
 import { codecs } from '../../../../../src/formats/compression/codecs.ts';
@@ -41,13 +41,13 @@ describe('offset search by timestamp', () => {
     }
   });
 
-  it('matches a linear search of all records', () => {
+  it('matches a linear search of all records', async () => {
     const time = fc.integer({ min: 0, max: 60 });
     const batch = fc.record({
       times: fc.array(time, { minLength: 1, maxLength: 4 }),
       size: fc.constantFrom(0, 0, 500, 4000),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(batch, { maxLength: 60, size: 'max' }),
         fc.nat(),

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Log } from '../../../../../src/cluster/broker/log/log.ts';
 import { errorCodes } from '../../../../../src/formats/protocol/errors.ts';
 import { scaleRuns } from '../../../../shortRun.ts';
@@ -304,8 +304,8 @@ describe('random transactions', () => {
     return { stable: Math.min(stable, ...open.values()), aborted };
   };
 
-  it('matches the expected last stable offset and aborted transactions on the leader, on a follower and after truncation', () => {
-    fc.assert(
+  it('matches the expected last stable offset and aborted transactions on the leader, on a follower and after truncation', async () => {
+    await fc.assert(
       fc.property(
         fc.array(event, { maxLength: 40, size: 'max' }),
         fc.nat(100),

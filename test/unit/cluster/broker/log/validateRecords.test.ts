@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Log } from '../../../../../src/cluster/broker/log/log.ts';
 import type { LogConfig } from '../../../../../src/cluster/broker/log/logConfig.ts';
 import { LogHost } from '../../../../../src/cluster/broker/log/logHost.ts';
@@ -191,9 +191,9 @@ describe('record validation', () => {
     }
   });
 
-  it('never throws on corrupt client input', () => {
+  it('never throws on corrupt client input', async () => {
     const batch = sequencedBatch({ id: 5, transactional: true }, 3, 2);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(batch.length - 1), fc.nat(255)), { maxLength: 6 }),
         fc.boolean(),

@@ -91,7 +91,7 @@ describe('a leader with a snapshot', () => {
     harness.node.append([Buffer.from('next')]);
     const [response] = harness.fetch({ from: 3, epoch: 1, log: { offset: 4, epoch: 1 } });
     assert.equal(response?.snapshotId, undefined);
-    assert.equal((response?.records as readonly Buffer[]).length, 1);
+    assert.equal((response?.records as readonly Buffer[] | undefined)?.length, 1);
     const [ahead] = harness.fetch({ from: 3, epoch: 1, log: { offset: 9, epoch: 1 } });
     assert.deepEqual(ahead?.divergingEpoch, { epoch: 1, endOffset: 5 });
   });

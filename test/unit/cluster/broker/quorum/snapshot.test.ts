@@ -1,6 +1,6 @@
 /** Tests that snapshots use Kafka's checkpoint format, and that decoding validates them. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   decodeSnapshot,
   encodeSnapshot,
@@ -69,9 +69,9 @@ describe('snapshot encoding', () => {
     assert.ok(createSnapshot(10).bytes.equals(createSnapshot(10).bytes));
   });
 
-  it('rejects a flipped bit, a truncated snapshot and trailing bytes', () => {
+  it('rejects a flipped bit, a truncated snapshot and trailing bytes', async () => {
     const { bytes } = createSnapshot(20);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(bytes.length - 1), fc.nat(7), (byteIndex, bit) => {
         const damaged = Buffer.from(bytes);
         damaged.writeUInt8(bytes.readUInt8(byteIndex) ^ (1 << bit), byteIndex);
@@ -81,7 +81,7 @@ describe('snapshot encoding', () => {
         assert.throws(() => decodeSnapshot({ ...id, bytes: damaged }), RecordError);
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(bytes.length - 1), (length) => {
         assert.throws(() => decodeSnapshot({ ...id, bytes: bytes.subarray(0, length) }), RecordError);
       }),

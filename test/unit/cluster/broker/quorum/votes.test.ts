@@ -1,13 +1,13 @@
 /** Checks the counting of votes and log end offsets against the definition of a majority. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ReplicaProgress } from '../../../../../src/cluster/broker/quorum/replicaProgress.ts';
 import { Votes } from '../../../../../src/cluster/broker/quorum/votes.ts';
 
 describe('majority', () => {
-  it('wins a vote with more than half of the voters, and loses it when that becomes impossible', () => {
+  it('wins a vote with more than half of the voters, and loses it when that becomes impossible', async () => {
     const ballots = fc.array(fc.constantFrom('yes', 'no', 'none'), { minLength: 0, maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(ballots, (others) => {
         const voters = [0, ...others.keys()].map((_, index) => index);
         const votes = new Votes(voters, 0);
@@ -22,9 +22,9 @@ describe('majority', () => {
     );
   });
 
-  it('returns the highest offset that more than half of the voters have reached', () => {
+  it('returns the highest offset that more than half of the voters have reached', async () => {
     const ends = fc.array(fc.integer({ min: -1, max: 20 }), { minLength: 0, maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 20 }), ends, (leaderEnd, followerEnds) => {
         const progress = new ReplicaProgress([...followerEnds.keys()]);
         for (const [id, end] of followerEnds.entries()) {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Log } from '../../../../../src/cluster/broker/log/log.ts';
 import { defaultLogConfig } from '../../../../../src/cluster/broker/log/logConfig.ts';
 import { SegmentCutter } from '../../../../../src/cluster/broker/log/segmentCutter.ts';
@@ -156,8 +156,8 @@ function isContiguousSlice(part: readonly string[], whole: readonly string[]): b
 }
 
 describe('recoverLog', () => {
-  it('recovers the state before, during or after the interrupted step, for a crash at any point', () => {
-    fc.assert(
+  it('recovers the state before, during or after the interrupted step, for a crash at any point', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 1, maxLength: 12 }), fc.nat(), (steps, seed) => {
         const history = new History();
         history.run(steps);

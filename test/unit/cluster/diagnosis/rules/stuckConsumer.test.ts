@@ -72,7 +72,8 @@ describe('stuck-consumer', () => {
   it('counts the uncommitted messages before a differing one', () => {
     const scenario = caughtUp('kafkajs').publish(2).poison();
     repeat(5, () => scenario.fetch(24).run(4));
-    const { subject, evidence } = scenario.cluster.run()[0]?.evidence as Problem<StuckEvidence>;
+    const [finding = assert.fail('no finding')] = scenario.cluster.run();
+    const { subject, evidence } = finding.evidence as Problem<StuckEvidence>;
     assert.deepEqual([subject.offset, evidence.uncommittedBefore], [26, 2]);
   });
 

@@ -1,6 +1,6 @@
 /** Tests the completions at each position and the text that results from accepting one. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseKafkaFile } from '../../../../../src/formats/kafkaFile/parse.ts';
 import {
   getCompletions,
@@ -135,7 +135,7 @@ describe('completion', () => {
     });
   }
 
-  it('replaces only text around the cursor on the same line', () => {
+  it('replaces only text around the cursor on the same line', async () => {
     const pieces = [
       producer,
       consumer,
@@ -164,9 +164,12 @@ describe('completion', () => {
         }
       }
     };
-    fc.assert(fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 15, size: 'max' }), checkSpans), {
-      seed: 19,
-      numRuns: scaleRuns(200),
-    });
+    await fc.assert(
+      fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 15, size: 'max' }), checkSpans),
+      {
+        seed: 19,
+        numRuns: scaleRuns(200),
+      },
+    );
   });
 });

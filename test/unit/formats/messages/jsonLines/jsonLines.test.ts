@@ -2,7 +2,7 @@
  * Tests that JsonLinesWriter, which has its own implementation, produces the same output as writeJsonLine.
  */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { writeJsonLine } from '../../../../../src/formats/messages/jsonLines/jsonLine.ts';
 import { JsonLinesWriter } from '../../../../../src/formats/messages/jsonLines/jsonLines.ts';
 import { scaleRuns } from '../../../../shortRun.ts';
@@ -11,8 +11,8 @@ import { anyMessage } from '../randomMessages.ts';
 const message = { partition: 0, offset: 0, timestamp: 0, key: null, headers: [] };
 
 describe('JsonLinesWriter', () => {
-  it('matches writeJsonLine for any messages', () => {
-    fc.assert(
+  it('matches writeJsonLine for any messages', async () => {
+    await fc.assert(
       fc.property(fc.array(anyMessage, { maxLength: 8 }), (messages) => {
         const lines = new JsonLinesWriter();
         for (const entry of messages) lines.add(entry);

@@ -1,5 +1,5 @@
 /** Generates JSON lines as bytes: messages, other JSON, and lines that are damaged by a few edits. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { jsonChecksum } from '../../../../../src/formats/messages/jsonLines/jsonChecksum.ts';
 
 type Text = fc.Arbitrary<string>;

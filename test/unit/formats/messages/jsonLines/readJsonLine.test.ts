@@ -1,7 +1,7 @@
 /** Compares the byte reader of JSON lines with a reference that uses `JSON.parse`. */
 import assert from 'node:assert/strict';
 import { isUtf8 } from 'node:buffer';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { fillPlaceholders } from '../../../../../src/base/localizer.ts';
 import { openJsonDocument } from '../../../../../src/formats/messages/input/openJsonDocument.ts';
 import { isJson } from '../../../../../src/formats/messages/json/jsonDocument.ts';
@@ -55,13 +55,13 @@ function readReferenceLines(lines: readonly Buffer[]) {
 }
 
 describe('readJsonLine', () => {
-  it('returns the same message or error as the reference, whatever follows the line', () => {
+  it('returns the same message or error as the reference, whatever follows the line', async () => {
     const outcomes = new Set<string>();
     const suffix = fc.constantFrom('', '\n{}', '}', '"}', '1', ']}', ':1}');
     const property = fc.property(anyLine.filter(isUtf8), suffix, (line, after) => {
       outcomes.add(assertSameResult(line, after));
     });
-    fc.assert(property, { numRuns: scaleRuns(4_000) });
+    await fc.assert(property, { numRuns: scaleRuns(4_000) });
     // Only the full number of cases reaches the rare errors.
     if (isShortRun) return;
     assert.equal(outcomes.size, 13, `The lines must cause each error: ${[...outcomes].join(' ')}`);
@@ -71,7 +71,7 @@ describe('readJsonLine', () => {
     const blank = fc.constantFrom('', ' ', '\u3000').map((text) => Buffer.from(text));
     const lines = fc.array(fc.oneof(anyLine, blank), { maxLength: 4 });
     const ending = fc.constantFrom('\n', '\r\n');
-    const property = fc.asyncProperty(lines, ending, fc.nat(), async (others, lineEnding, cut) => {
+    const property = fc.property(lines, ending, fc.nat(), async (others, lineEnding, cut) => {
       const all = [Buffer.from('{"value":1}'), ...others];
       const input = Buffer.concat(all.flatMap((line) => [line, Buffer.from(lineEnding)]));
       const first = input.indexOf('\n') + 1;
@@ -88,7 +88,7 @@ describe('readJsonLine', () => {
     await fc.assert(property, { numRuns: scaleRuns(400) });
   });
 
-  it('splits an array into the same items as the reference', () => {
+  it('splits an array into the same items as the reference', async () => {
     const property = fc.property(fc.array(anyJson.filter(isJson), { maxLength: 4 }), (items) => {
       const text = `[${items.join(',\n')}]`;
       const ranges = [...topLevelRanges(text)];
@@ -97,10 +97,10 @@ describe('readJsonLine', () => {
         ranges.map(({ start, end }, index) => ({ line: index + 1, json: text.slice(start, end) })),
       );
     });
-    fc.assert(property, { numRuns: scaleRuns(200) });
+    await fc.assert(property, { numRuns: scaleRuns(200) });
   });
 
-  it('reads the cells of a CSV row like the JSON line with the same fields', () => {
+  it('reads the cells of a CSV row like the JSON line with the same fields', async () => {
     const text = fc.constantFrom(null, '', 'a', '"주문"', '{"a":1}', '\ud800');
     const number = fc.constantFrom(undefined, undefined, null, 0, 7, 'x', '2026-11-02');
     const headers = fc.constantFrom(null, { a: 'b' }, [['a', null]], [1]);
@@ -123,7 +123,7 @@ describe('readJsonLine', () => {
         assert.deepEqual([members.has(name), members.get(name)], [expected.has(name), expected.get(name)]);
       }
     });
-    fc.assert(property, { numRuns: scaleRuns(300) });
+    await fc.assert(property, { numRuns: scaleRuns(300) });
   });
 
   it('does not confuse a name with a cached name whose characters equal its bytes', () => {

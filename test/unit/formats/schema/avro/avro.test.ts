@@ -2,7 +2,7 @@
 // @slow
 
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readAvro } from '../../../../../src/formats/schema/avro/avro.ts';
 import { type Schema, SchemaError } from '../../../../../src/formats/schema/schema.ts';
 import { scaleRuns } from '../../../../shortRun.ts';
@@ -163,7 +163,7 @@ describe('Avro', () => {
     );
   });
 
-  it('generates a valid example', () => {
+  it('generates a valid example', async () => {
     const tree = {
       type: 'record',
       name: 'Tree',
@@ -177,7 +177,7 @@ describe('Avro', () => {
     assert.deepEqual(encodingProblems(schema, schema.example()), []);
     const recursive = toSchema({ type: 'record', name: 'A', fields: [{ name: 'a', type: 'A' }] });
     assert.throws(() => recursive.example(), /would be infinitely recursive/);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.gen(), (random) => {
         const any = readAvro(randomAvro(random).schema, []);
         assert.deepEqual(encodingProblems(any, any.example()), []);
@@ -186,8 +186,8 @@ describe('Avro', () => {
     );
   });
 
-  it('round-trips random schemas and values', () => {
-    fc.assert(
+  it('round-trips random schemas and values', async () => {
+    await fc.assert(
       fc.property(fc.gen(), (random) => {
         const { schema: text, bytes } = randomAvro(random);
         const schema = readAvro(text, []);
@@ -199,12 +199,12 @@ describe('Avro', () => {
     );
   });
 
-  it('throws SchemaError for truncated or corrupt bytes', () => {
+  it('throws SchemaError for truncated or corrupt bytes', async () => {
     assert.throws(
       () => toSchema(order.fields[3]?.type).decode(hex('0a 01')),
       new SchemaError('Avro: the value ends 4 bytes too early.'),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.gen(), fc.nat(), fc.nat(255), (random, position, byte) => {
         const { schema: text, bytes } = randomAvro(random);
         const schema = readAvro(text, []);
@@ -248,7 +248,7 @@ describe('Avro', () => {
     assert.throws(() => readAvro('{"type"', []), /Invalid JSON: expected a colon/);
   });
 
-  it('throws only SchemaError for a corrupted schema and any value', () => {
+  it('throws only SchemaError for a corrupted schema and any value', async () => {
     const parts = [
       '"type"',
       '"name"',
@@ -264,7 +264,7 @@ describe('Avro', () => {
       '1',
       'null',
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.gen(),
         fc.json(),

@@ -1,7 +1,7 @@
 /** Uses random JSON Schemas to compare validation with Ajv, and to test invariants of compatibility. */
 import assert from 'node:assert/strict';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { findIncompatibilities, readSchema } from '../../../../../src/formats/schema/kinds.ts';
 import { scaleRuns } from '../../../../shortRun.ts';
 import { $schema, source } from './schemas.ts';
@@ -49,15 +49,20 @@ function schema(depth: number): fc.Arbitrary<object> {
 }
 
 describe('random JSON Schemas', () => {
-  const values = fc.sample(value(2), { seed: 18, numRuns: 60 });
+  let values: readonly unknown[];
+
+  before(async () => {
+    values = await fc.sample(value(2), { seed: 18, numRuns: 60 });
+  });
+
   const acceptedValues = (jsonSchema: object): unknown[] => {
     const read = readSchema(source(jsonSchema));
     return values.filter((sample) => read.encode(JSON.stringify(sample)).problems === undefined);
   };
 
-  it('accepts the same values as Ajv', () => {
+  it('accepts the same values as Ajv', async () => {
     const options = { strict: false, meta: false, validateSchema: false, allErrors: true };
-    fc.assert(
+    await fc.assert(
       fc.property(schema(2), (jsonSchema) => {
         const validate = new Ajv2020(options).compile(jsonSchema);
         assert.deepEqual(
@@ -70,8 +75,8 @@ describe('random JSON Schemas', () => {
   });
 
   for (const draft of [{}, { $schema }]) {
-    it(`finds a schema compatible with itself and with a union that contains it, in ${draft.$schema ?? 'draft 7'}`, () => {
-      fc.assert(
+    it(`finds a schema compatible with itself and with a union that contains it, in ${draft.$schema ?? 'draft 7'}`, async () => {
+      await fc.assert(
         fc.property(schema(2), schema(1), (first, second) => {
           const check = (reader: object, writer: object) =>
             findIncompatibilities(source({ ...draft, ...reader }), source({ ...draft, ...writer }));

@@ -1,6 +1,6 @@
 /** Tests converting settings, which may be invalid, to server options. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   avoidDeniedRegistryPort,
   toServerOptions,
@@ -31,7 +31,7 @@ describe('server options', () => {
     assert.equal(toServerOptions({ ...defaults, brokers: 2 }, directory).defaultReplicationFactor, 2);
   });
 
-  it('returns valid options for any settings', () => {
+  it('returns valid options for any settings', async () => {
     const anything = fc.oneof(fc.double(), fc.integer(), fc.constant(Number.NaN));
     const settings = fc.record({
       brokers: anything,
@@ -45,7 +45,7 @@ describe('server options', () => {
       persistence: fc.constantFrom('memory' as const, 'workspace' as const),
       flush: fc.constantFrom('os' as const, 'always' as const),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(settings, (generated) => {
         const options = toServerOptions(generated, directory);
         const { ports, defaultPartitions, defaultReplicationFactor, memoryLimitMebibytes } = options;

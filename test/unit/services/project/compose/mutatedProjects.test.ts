@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseDocument } from 'yaml';
 import { configRules } from '../../../../../src/cluster/server/configRules.ts';
 import { findComposeFiles } from '../../../../../src/services/project/compose/findComposeFiles.ts';
@@ -58,14 +58,11 @@ describe('the import of mutated projects', () => {
       const root = createProject(files);
       assert.ok(await checkImport(root));
       let importCount = 0;
-      const property = fc.asyncProperty(
-        fc.array(mutation, { minLength: 1, maxLength: 3 }),
-        async (mutations) => {
-          for (const [path, text] of Object.entries(applyMutations(files, mutations)))
-            writeFileSync(join(root, path), text);
-          if (await checkImport(root)) importCount++;
-        },
-      );
+      const property = fc.property(fc.array(mutation, { minLength: 1, maxLength: 3 }), async (mutations) => {
+        for (const [path, text] of Object.entries(applyMutations(files, mutations)))
+          writeFileSync(join(root, path), text);
+        if (await checkImport(root)) importCount++;
+      });
       await fc.assert(property, { numRuns });
       assert.ok(importCount > numRuns / 4, 'Most mutations must get past the YAML parser.');
     });

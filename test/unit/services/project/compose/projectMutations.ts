@@ -1,5 +1,5 @@
 /** Sample Compose projects, and random changes to their structure and text. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isCollection, isScalar, type Node, parseDocument, visit } from 'yaml';
 
 type Files = Readonly<Record<string, string>>;

@@ -7,8 +7,7 @@ import type * as Host from '../../../../../src/views/dashboard/host/dashboardHos
  * A label or a text. `button` is the tooltip of an item's button, and `types` is typed into a picker first.
  */
 export type UserInput =
-  | string
-  | { readonly label: string; readonly button?: string; readonly types?: string };
+  string | { readonly label: string; readonly button?: string; readonly types?: string };
 
 export class ScriptedHost implements Host.DashboardHost {
   readonly language = 'en';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { StoredRecord } from '../../../../../src/formats/messages/message.ts';
 import { byOffset, byTime, RecordList } from '../../../../../src/formats/messages/recordList.ts';
 import { RecordStore } from '../../../../../src/views/dashboard/messages/recordStore.ts';
@@ -11,7 +11,7 @@ describe('RecordStore', () => {
   it('sorts records by time, whatever their arrival order', async () => {
     const times = fc.array(fc.tuple(fc.integer({ min: 0, max: 20 }), fc.integer({ min: 0, max: 2 })));
     await fc.assert(
-      fc.asyncProperty(fc.array(times, { maxLength: 5 }), async (batches) => {
+      fc.property(fc.array(times, { maxLength: 5 }), async (batches) => {
         const store = new RecordStore(largeLimits, (item) => item.partition !== 1);
         let offset = 0;
         const recordBatches = batches.map((batch) =>

@@ -1,6 +1,6 @@
 /** Tests that the Streams task assignor is complete, balanced and sticky, and prefers existing state. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   type AssignableMember,
   assignTasks,
@@ -74,12 +74,12 @@ describe('assignTasks', () => {
     assert.deepEqual(actives(assignTasks([far, near], singleTask, 0)), ['', '1:0']);
   });
 
-  it('stays complete and balanced, and converges, for any membership changes', () => {
+  it('stays complete and balanced, and converges, for any membership changes', async () => {
     const instance = fc.constantFrom('a', 'b', 'c', 'd');
     const names = fc.array(instance, { minLength: 1, maxLength: 6 });
     const parts = fc.record({ tasks: fc.integer({ min: 1, max: 7 }), isStateful: fc.boolean() });
     const subtopologies = fc.array(parts, { minLength: 1, maxLength: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(names, { minLength: 1, maxLength: 4 }),
         subtopologies,

@@ -5,7 +5,7 @@
 // @slow
 
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { englishLocalizer as l10n } from '../../../../../../src/base/localizer.ts';
 import { loadTopicShape } from '../../../../../../src/client/formats/loadTopicShape.ts';
 import { noChoices } from '../../../../../../src/client/schemas/topicChoices.ts';
@@ -90,7 +90,7 @@ async function loadShape(application: Application) {
 
 describe('the IDs of a generated application', () => {
   it('stay consistent in suggestions, sends, choices, edits, copies and schedules', async () => {
-    const property = fc.asyncProperty(
+    const property = fc.property(
       anyApplication,
       fc.array(anyStep, { minLength: 1, maxLength: 5 }),
       async (application, steps) => {
@@ -127,7 +127,7 @@ describe('the IDs of a generated application', () => {
 
   it('stay consistent in a sample, whose notes name the new and the copied ones', async () => {
     const schemas = { registry: undefined, choices: noChoices, folder: '.', root: '.', l10n };
-    const property = fc.asyncProperty(anyApplication, async (application) => {
+    const property = fc.property(anyApplication, async (application) => {
       const sources = { shape: await loadShape(application), schemas, found: undefined };
       const { line, notes } = await createTopicSample(application.topic, sources, undefined, 'type');
       const sample = JSON.parse(line);
@@ -149,7 +149,7 @@ describe('the IDs of a generated application', () => {
 
   it('stay consistent when a fix adds the missing headers of a file', async () => {
     const toText = (bytes: Uint8Array | null | undefined) => Buffer.from(bytes ?? []).toString();
-    const property = fc.asyncProperty(anyApplication, async (application) => {
+    const property = fc.property(anyApplication, async (application) => {
       const ids = [7, 8].map((n) => ({
         id: String(styles[application.style].create(n)),
         eventId: uuid('event', n),
