@@ -11,7 +11,10 @@ import { declareTopic } from '../../analysis/workspace/declareTopic.ts';
 import { oneBroker, useTemporaryProjects } from '../../services/project/compose/temporaryProject.ts';
 
 const withApp = `${oneBroker}  app: { image: shop }\n`;
-const reply = (text: string) => ({ input: new PassThrough().end(text), output: new PassThrough() });
+const reply = (text: string) => ({
+  input: new PassThrough().end(text),
+  output: new PassThrough({ encoding: 'utf8' }),
+});
 const readTopics = (root: string) =>
   parseClusterFile(readFileSync(join(root, '.eddy/cluster.json'), 'utf8')).content?.topics;
 

@@ -28,7 +28,7 @@ describe('the offer of topics after a script that the import cannot follow', () 
     const root = createProject(files);
     const place = { root, file: join(root, 'app.js'), path: 'app.js', pathInService: 'app.js', line: 0 };
     const reference = { ...place, name: 'loans', act: 'reads', service: 'app', serviceFolder: '.' } as const;
-    const screen = new PassThrough();
+    const screen = new PassThrough({ encoding: 'utf8' });
     const notes: string[] = [];
     const output = await initFolder(root, args, {
       code: { read: async () => ({ ...emptyModel, references: [reference] }) },
