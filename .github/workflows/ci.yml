@@ -34,10 +34,10 @@ jobs:
         shell: bash
     steps:
       - uses: actions/checkout@v5
-      # This Node.js includes npm 10, and runs it. The scripts use the version in package.json.
+      # This Node.js runs npm. The scripts use the version in scripts/tools/package.json.
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - run: npm ci --no-audit --no-fund
 
@@ -63,10 +63,10 @@ jobs:
         if: runner.os == 'macOS'
         run: npm test -- package
 
-      - name: Test the npm package with npm 11
+      - name: Test the npm package with npm 10
         if: runner.os == 'Linux'
         run: |
-          npm install --global npm@11.19.1
+          npm install --global npm@10.8.2
           npm test -- package
 
       - name: Build both packages
@@ -93,7 +93,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - run: npm ci --no-audit --no-fund
       - run: npm test
@@ -111,14 +111,25 @@ jobs:
     timeout-minutes: 60
     # `.ci/run` needs root on Debian, and the tests of container access create namespaces.
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --init --privileged
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-go@v6
         with:
-          go-version: '1.26'
+          go-version: '1.27'
           cache: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
+      - name: Install Maven 3.10
+        run: |
+          curl -fsSL https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/3.10.3/apache-maven-3.10.3-bin.tar.gz | tar -xz -C /opt
+          echo /opt/apache-maven-3.10.3/bin >>"$GITHUB_PATH"
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: bash .ci/run ${{ matrix.stage }}
 
@@ -133,7 +144,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - run: npm ci --no-audit --no-fund
       - name: Run the smoke test in desktop VS Code, on a virtual display
