@@ -37,7 +37,12 @@ describe("group administration with Eddy's client", () => {
       [0, 0, 1],
       [1, 1, 0],
     ]);
-    const topicGroups = groupsByTopic(await client.describeGroups()).get(topic);
+    // A broker lists no groups while it loads a partition of the new offsets topic.
+    const groups = await eventually('a complete list of groups', async () => {
+      const described = await client.describeGroups();
+      return client.isGroupListPartial ? undefined : described;
+    });
+    const topicGroups = groupsByTopic(groups).get(topic);
     assert.deepEqual(
       topicGroups?.map(({ group, partitions, members }) => [group.groupId, partitions.length, members]),
       [[groupId, 2, 0]],
