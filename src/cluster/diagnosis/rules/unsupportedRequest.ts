@@ -64,8 +64,8 @@ function describeRequest(clientId: string, { apiKey, version, api }: Evidence, l
 function describeUpgrade(subject: Subject, l10n: Localizer): string {
   switch (getClientLibrary(subject)) {
     case 'faust':
-      // Faust does not negotiate the CreateTopics version with aiokafka 0.12, and does not start with 0.15.
-      return l10n.t('Use faust-streaming 0.15.3 with aiokafka 0.13 or 0.14.');
+      // Faust does not negotiate the CreateTopics version with aiokafka 0.12.
+      return l10n.t('Use faust-streaming 0.15.6 with aiokafka 0.15.');
     case 'sarama':
       return l10n.t('Upgrade Sarama, and set Config.Version to V2_1_0_0 or later.');
     default:
