@@ -13,7 +13,7 @@ const source = join(import.meta.dirname, 'kfake');
 export async function buildKfake(): Promise<string | undefined> {
   if (!(await isInstalled('go', 'version'))) {
     console.log(
-      '\nkfake is missing from the next table, because Go is not installed. Install Go 1.26 or later.',
+      '\nkfake is missing from the next table, because Go is not installed. Install Go 1.27 or later.',
     );
     return undefined;
   }
