@@ -6,6 +6,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isInstalled, run } from '../clients/command.ts';
+import { createPythonEnvironment } from '../pythonEnvironment.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..');
 const timeoutMs = 280_000;
@@ -51,10 +52,8 @@ describe('examples', function () {
 
   it('pytest', async function () {
     if (!(await isInstalled('python3', '--version'))) this.skip();
-    await runInFolder('python3', '-m', 'venv', 'environment');
-    const python = join(folder, 'environment', 'bin', 'python');
     const requirements = join(root, 'examples', 'pytest', 'requirements.txt');
-    await runInFolder(python, '-m', 'pip', 'install', '-q', '-r', requirements);
+    const python = await createPythonEnvironment(join(folder, 'environment'), requirements);
     await execExample('pytest', python, '-m', 'pytest', '-q');
   });
 
