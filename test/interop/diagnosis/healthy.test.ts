@@ -61,7 +61,7 @@ const framework = (name: string) => (servers: string, stateFolder: string) =>
 
 const programs = [
   program('Quix Streams', 'rdkafka', ['billing'], framework('quix')),
-  program('Faust', 'faust-0.15.3', ['billing'], framework('faust')),
+  program('Faust', 'faust-0.15.6', ['billing'], framework('faust')),
   program('NestJS', 'mobile-client', ['billing-server', 'web-client', 'mobile-client'], (servers) => [
     process.execPath,
     join(nestFolder, 'application.mjs'),
