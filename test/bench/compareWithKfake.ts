@@ -1,7 +1,7 @@
 /**
  * Measures the cost of replication and of a data directory: Eddy with one broker, with three replicas and on
  * disk, compared with franz-go's kfake, which does not replicate. The client is Kafka's producer performance
- * tool, with acks=all. Requires Java 17 and Maven, but does not start Apache Kafka.
+ * tool, with acks=all. Requires Java 25 and Maven, but does not start Apache Kafka.
  *
  * A client sends separate requests to each leader. Three brokers with one replica show that cost alone.
  */

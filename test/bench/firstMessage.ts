@@ -2,7 +2,7 @@
  * Measures how long a test waits from starting a new cluster until its first message is acknowledged. Runs
  * one cluster, and then four in parallel, as parallel tests do. Compares Eddy with the embedded broker of
  * Spring for Apache Kafka and with Apache Kafka 4.4, whose startup includes formatting its storage. Requires
- * Java 17 and Maven.
+ * Java 25 and Maven.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { zeroUuid } from '../../src/formats/protocol/bytes.ts';

@@ -1,6 +1,6 @@
 /**
  * Wraps Kafka's performance tool for producers, and its Java consumer. `PerformanceTools.java` runs both in
- * one warmed-up JVM. Requires Java 17 and Maven.
+ * one warmed-up JVM. Requires Java 25 and Maven.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';

@@ -70,7 +70,7 @@ export interface ApacheKafka {
 }
 
 /**
- * Starts a cluster, and resolves when all brokers are registered and ready. Requires Java 17, and Maven on
+ * Starts a cluster, and resolves when all brokers are registered and ready. Requires Java 25, and Maven on
  * the first run.
  */
 export async function startApacheKafka(options: ApacheKafkaOptions = {}): Promise<ApacheKafka> {

@@ -2,7 +2,7 @@
  * `npm run test:interop`: runs the examples and third-party clients against Eddy, and Eddy's client against
  * Apache Kafka. `-- essential` selects the steps of every CI run, and `-- remaining` the others. With
  * `-- reference`, it runs the conformance tests and those clients against Apache Kafka instead: a test that
- * fails there is wrong. Requires Java 17, Maven and kcat. Uses Python and Go if they are installed.
+ * fails there is wrong. Requires Java 25, Maven and kcat. Uses Python and Go if they are installed.
  */
 import { spawn } from 'node:child_process';
 import { existsSync, globSync, mkdtempSync, rmSync } from 'node:fs';
@@ -138,7 +138,7 @@ async function runNode(
 
 async function requireCommands(): Promise<void> {
   for (const [command, flag, help] of [
-    ['java', '-version', 'a Java 17 JDK'],
+    ['java', '-version', 'a Java 25 JDK'],
     ['mvn', '-v', 'Maven'],
     ['kcat', '-V', 'kcat (apt-get install kcat)'],
   ] as const) {
