@@ -13,7 +13,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
-      <version>3.9.1</version>
+      <version>3.9.2</version>
     </dependency>
     <!-- slf4j's binding, so that a broker that fails to start logs the reason. -->
     <dependency>
