@@ -34,7 +34,11 @@ const nodeWithoutLibatomic = 'node@24.18.1';
 if (isNpm && !isGitDependency) {
   installTools(process.execPath);
   const nodePath = installNode();
-  if (findMissingTool() !== undefined) installTools(nodePath);
+  if (findMissingTool() !== undefined) {
+    installTools(nodePath);
+    // npm unpacks a package that the command names again, which deletes the program of the other Node.
+    installNode();
+  }
   const missingTool = findMissingTool();
   if (missingTool !== undefined) fail(`npm has skipped ${missingTool}`);
 }

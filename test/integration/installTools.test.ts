@@ -42,6 +42,33 @@ describe('the installation of the development tools', () => {
     });
   }
 
+  it('installs Node 24 and the remaining tools if the pinned Node does not start', function () {
+    if (process.platform === 'win32') this.skip();
+    const cwd = join(folder, 'without-libatomic');
+    mkdirSync(join(cwd, 'scripts/tools'), { recursive: true });
+    writeFileSync(join(cwd, 'scripts/tools/package.json'), '{ "optionalDependencies": { "tool": "1" } }');
+    // Like npm, it unpacks Node without its program, and skips the tool unless that Node runs it.
+    const npm = `const fs = require('node:fs');
+      const write = (path, text) => {
+        fs.mkdirSync(require('node:path').dirname(path), { recursive: true });
+        fs.writeFileSync(path, text, { mode: 0o755 });
+      };
+      const program = 'node_modules/node/bin/node';
+      if (process.argv.includes('install')) {
+        fs.rmSync(program, { force: true });
+        write('node_modules/node/version', process.argv.at(-1));
+        if (process.env.IS_INSTALLED_NODE) write('node_modules/tool/package.json', '{}');
+      } else if (fs.readFileSync('node_modules/node/version', 'utf8').startsWith('node@24.'))
+        write(program, '#!/bin/sh\\nIS_INSTALLED_NODE=1 exec "' + process.execPath + '" "$@"');
+      else write(program, '#!/bin/sh\\nexit 127');`;
+    writeFileSync(join(cwd, 'npm.cjs'), npm);
+    const env = { npm_config_user_agent: 'npm/10.0.0', npm_execpath: 'npm.cjs' };
+    const script = join(root, 'scripts/tools/install.mjs');
+    const { status, stderr } = spawnSync(process.execPath, [script], { cwd, env, encoding: 'utf8' });
+    assert.equal(status, 0, stderr);
+    assert.equal(spawnSync(join(cwd, 'node_modules/node/bin/node'), ['--version']).status, 0);
+  });
+
   it('locks every tool in the root node_modules, where the scripts look for it', () => {
     const { packages } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8'));
     const nested = Object.keys(packages).filter((path) => path.startsWith('scripts/tools/node_modules/'));
