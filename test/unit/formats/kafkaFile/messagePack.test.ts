@@ -19,6 +19,7 @@ describe('the msgpack format', () => {
   it('converts JSON in both directions', () => {
     for (const [json, hex] of [
       ['{"a":[1,-1,1.5,true,null]}', '81a1619501ffcb3ff8000000000000c3c0'],
+      ['{"constructor":1,"prototype":2}', '82ab636f6e7374727563746f7201a970726f746f7479706502'],
       ['1700000000000', 'cf0000018bcfe56800'],
       ['-9223372036854775808', 'd38000000000000000'],
       ['{"base64":"/w=="}', 'c401ff'],
