@@ -42,7 +42,7 @@ describe('the stages of CI', () => {
   beforeEach(() => {
     cpSync(join(root, '.ci/run'), path('.ci/run'));
     mkdirSync(path('node_modules/.bin'), { recursive: true });
-    for (const name of ['apt-get', 'go', 'node', 'npm', 'npx', 'python3'])
+    for (const name of ['apt-get', 'node', 'npm', 'npx'])
       writeFileSync(path(`node_modules/.bin/${name}`), fakeProgram, { mode: 0o755 });
     mkdirSync(path('scripts/tools'), { recursive: true });
     writeFileSync(path('scripts/tools/package.json'), '{}');

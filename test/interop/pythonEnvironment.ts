@@ -10,6 +10,11 @@ const root = join(import.meta.dirname, '../..');
 /** `.python-version` contains 3.14, because Quix Streams needs it. See `requirements-frameworks.txt`. */
 const pythonCommand = `python${readFileSync(join(root, '.python-version'), 'utf8').trim()}`;
 
+/** Returns true if the Python version of `.python-version` is installed. */
+export function hasPython(): Promise<boolean> {
+  return isInstalled(pythonCommand, '--version');
+}
+
 /** Returns the path of an interpreter with the Kafka clients. */
 export function pythonWithClients(): Promise<string> {
   return ensureEnvironment('requirements.txt', 'kafka, confluent_kafka, aiokafka');

@@ -12,7 +12,7 @@ import { readReport } from '../runner/runJob.ts';
 import { formatCounts, summarize, type TestTotals } from '../runner/summarize.ts';
 import { isInstalled } from './clients/command.ts';
 import { resolveJars } from './mavenJars.ts';
-import { pythonWithClients, pythonWithFrameworks } from './pythonEnvironment.ts';
+import { hasPython, pythonWithClients, pythonWithFrameworks } from './pythonEnvironment.ts';
 import { getMaxRetries, type InteropStep, selectPhases } from './steps.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -60,7 +60,7 @@ async function installJars(): Promise<void> {
 
 /** Runs before the steps, because two of them would otherwise install into the same folder. */
 async function installSharedPythonEnvironments(): Promise<void> {
-  if (!(await isInstalled('python3', '--version'))) return;
+  if (!(await hasPython())) return;
   await pythonWithClients();
   await pythonWithFrameworks();
 }

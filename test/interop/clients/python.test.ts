@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { bootstrapServers } from '../../conformance/cluster.ts';
 import { createTopic } from '../../conformance/kafkajs/clients.ts';
 import { cleanUp, unique } from '../../conformance/support.ts';
-import { pythonFolder, pythonWithClients } from '../pythonEnvironment.ts';
+import { hasPython, pythonFolder, pythonWithClients } from '../pythonEnvironment.ts';
 import { defineClientScenarios } from './clientScenarios.ts';
-import { isInstalled, run, splitLines } from './command.ts';
+import { run, splitLines } from './command.ts';
 
 const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 
@@ -17,7 +17,7 @@ describe('Python clients', function () {
   let interpreter = '';
 
   before(async function prepare() {
-    if (!(await isInstalled('python3', '--version'))) this.skip();
+    if (!(await hasPython())) this.skip();
     interpreter = await pythonWithClients();
   });
 

@@ -6,7 +6,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isInstalled, run } from '../clients/command.ts';
-import { createPythonEnvironment } from '../pythonEnvironment.ts';
+import { createPythonEnvironment, hasPython } from '../pythonEnvironment.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..');
 const timeoutMs = 280_000;
@@ -51,7 +51,7 @@ describe('examples', function () {
   }
 
   it('pytest', async function () {
-    if (!(await isInstalled('python3', '--version'))) this.skip();
+    if (!(await hasPython())) this.skip();
     const requirements = join(root, 'examples', 'pytest', 'requirements.txt');
     const python = await createPythonEnvironment(join(folder, 'environment'), requirements);
     await execExample('pytest', python, '-m', 'pytest', '-q');

@@ -5,8 +5,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { cli } from '../../conformance/eddy/terminal.ts';
-import { isInstalled, run } from '../clients/command.ts';
-import { pythonFolder, pythonForJunit } from '../pythonEnvironment.ts';
+import { run } from '../clients/command.ts';
+import { hasPython, pythonFolder, pythonForJunit } from '../pythonEnvironment.ts';
 
 const blocks = [
   'PRODUCER\ntopic: a\n]]> <주문> & 😀',
@@ -22,7 +22,7 @@ describe('JUnit XML of a run', function () {
   after(() => rmSync(folder, { recursive: true, force: true }));
 
   it('contains every kind of result and escapes special characters', async function () {
-    if (!(await isInstalled('python3', '--version'))) this.skip();
+    if (!(await hasPython())) this.skip();
     writeFileSync(join(folder, 'a.kafka'), blocks.join('\n###\n'));
     spawnSync(process.execPath, [cli, 'run', 'a.kafka', '--junit', 'a.xml'], {
       cwd: folder,
