@@ -53,7 +53,10 @@ function installNode() {
   // An installed Node may be running this script, and Windows cannot replace a running program.
   if (!existsSync(pinnedPath)) runNpm(process.execPath, ['rebuild', 'node']);
   if (existsSync(pinnedPath) && spawnSync(pinnedPath, ['--version']).status !== 0) {
-    console.warn(`The pinned Node.js does not start here. Eddy's scripts will use ${nodeWithoutLibatomic}.`);
+    console.warn(
+      `The pinned Node.js does not start, probably because libatomic is missing. Eddy's scripts will use ${nodeWithoutLibatomic}.\n` +
+        'Until you install that library, run "npm ci" instead of "npm install".',
+    );
     install.push(nodeWithoutLibatomic);
     installTools(process.execPath);
     runNpm(process.execPath, ['rebuild', 'node']);
