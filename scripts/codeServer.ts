@@ -17,7 +17,7 @@ import {
 } from 'node:fs';
 import { createServer } from 'node:net';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { errorMessage } from '../src/base/errors.ts';
 import { rename, rm } from '../src/base/files/retryingFs.ts';
 import { isOwnProcess } from '../src/base/process/processState.ts';
@@ -33,6 +33,8 @@ import { offlineSettings } from './workbenchSettings.ts';
  * versions than `newest` have a pnpm lockfile, which npm cannot read.
  */
 const versions = { newest: '4.139.1', oldest: '4.103.2' };
+/** The oldest version runs on the Node.js of its time. On Node.js 26, its installation of a VSIX never ends. */
+const oldestNodeVersion = '22.19.0';
 export const codeServerCache = join(
   process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'),
   'eddy-workbench',
@@ -74,8 +76,13 @@ export function usesOldestWorkbench(): boolean {
 const getVersion = (): string => (usesOldestWorkbench() ? versions.oldest : versions.newest);
 const getHome = (): string => join(codeServerCache, `code-server-${getVersion()}`);
 
+function getNodePath(): string {
+  if (!usesOldestWorkbench()) return process.execPath;
+  return join(getHome(), 'node', 'node_modules', 'node', 'bin', basename(process.execPath));
+}
+
 export function hasCodeServer(): boolean {
-  return existsSync(join(getHome(), 'ready'));
+  return existsSync(join(getHome(), 'ready')) && existsSync(getNodePath());
 }
 
 /** Returns the folder of the package, which exists after `installCodeServer`. */
@@ -130,7 +137,16 @@ async function downloadCodeServer(folder: string): Promise<void> {
   await installShrinkwrap(server, ...replacements);
   await installShrinkwrap(join(server, 'lib', 'vscode'));
   await installShrinkwrap(join(server, 'lib', 'vscode', 'extensions'));
+  if (usesOldestWorkbench()) await downloadOldestNode(join(folder, 'node'));
   writeFileSync(join(folder, 'ready'), `${getVersion()}\n`);
+}
+
+async function downloadOldestNode(folder: string): Promise<void> {
+  mkdirSync(folder);
+  await runNpm(folder, 'install', '--prefix=.', '--no-audit', '--no-fund', `node@${oldestNodeVersion}`);
+  // This is the package's installation script, which downloads the program for this platform.
+  const cwd = join(folder, 'node_modules', 'node');
+  await runQuietly(process.execPath, ['installArchSpecificPackage'], { cwd, env: npmEnvironment() });
 }
 
 /** Installs the versions in the folder's `npm-shrinkwrap.json`. npm 12 reads only `package-lock.json`. */
@@ -160,7 +176,7 @@ function measureFolder(path: string): number {
 export async function installExtension(root: string, ...vsixFiles: string[]): Promise<void> {
   await installCodeServer();
   const args = [...prepareArguments(root), ...vsixFiles.flatMap((vsix) => ['--install-extension', vsix])];
-  await runQuietly(process.execPath, args, { cwd: getCodeServerFolder(), env: codeServerEnvironment() });
+  await runQuietly(getNodePath(), args, { cwd: getCodeServerFolder(), env: codeServerEnvironment() });
 }
 
 /** Creates code-server's files below `root`, and returns the Node.js arguments that use them. */
@@ -207,7 +223,7 @@ export async function startCodeServer(options: CodeServerOptions): Promise<CodeS
   if (language !== undefined) flags.push('--locale', prepareLanguage(userData, language, process.stdout));
   if (trustWorkspace) flags.push('--disable-workspace-trust');
   if (builtinExtensions !== undefined) flags.push('--builtin-extensions-dir', builtinExtensions);
-  const child = spawn(process.execPath, [...prepareArguments(root, options.sessionKey), ...flags], {
+  const child = spawn(getNodePath(), [...prepareArguments(root, options.sessionKey), ...flags], {
     cwd: getCodeServerFolder(),
     // Use a separate process group. The extension host outlives its parent, so `stop` signals the whole
     // group. On Windows, a detached process has no console, so each of its children would open a window.
