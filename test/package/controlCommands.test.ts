@@ -175,7 +175,10 @@ describe('reset, fault and status', () => {
   it("resets the editor's cluster only with --yes, with the file that the editor uses now", async () => {
     const options = mergeServerOptions({ brokers: 1 }, { port: 0, schemaRegistry: false });
     const host = { onFailure: assert.ifError, log: () => {}, memoryChanged: () => {} };
-    const server = await startServer({ ...options, memoryFile: join(directory(), 'saved') }, host);
+    const server = await startServer(
+      { ...options, storage: { directory: join(directory(), 'data'), flush: 'os' } },
+      host,
+    );
     cleanUps.push(() => server.close());
     servers = `127.0.0.1:${server.listening[0]?.port}`;
     const address = { bootstrapServers: [servers], registryUrl: undefined, security: {} };

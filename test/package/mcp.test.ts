@@ -11,11 +11,9 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
-import { startCluster as startServer } from '../../src/cluster/server/startCluster.ts';
-import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
+import type { Cluster, ClusterOptions, startCluster as StartCluster } from '../../src/package/index.d.cts';
 import { serversVariable } from '../../src/services/project/clusterVariables.ts';
 import { announceEditorCluster } from '../../src/services/project/editorCluster.ts';
-import { mergeServerOptions } from '../../src/services/project/mergeServerOptions.ts';
 import { selectCases } from '../shortRun.ts';
 import { cliPath, connectMcp, type McpSession } from './mcpClient.ts';
 
@@ -64,15 +62,15 @@ async function open(...args: Parameters<typeof connectMcp>): Promise<McpSession>
   return mcp;
 }
 
-async function startOtherCluster(options: Parameters<typeof StartCluster>[0] = {}): Promise<Cluster> {
+async function startOtherCluster(options: ClusterOptions = {}): Promise<Cluster> {
   const cluster = await startCluster({ brokers: 1, topics, ...options });
   cleanups.push(() => cluster.stop());
   return cluster;
 }
 
 /** Announces a new cluster as an editor window does. Returns its addresses and a function that ends it. */
-async function startEditor(folder: string) {
-  const { brokers: bootstrapServers } = await startOtherCluster();
+async function startEditor(folder: string, options: ClusterOptions = {}, isAttached = false) {
+  const { brokers: bootstrapServers } = await startOtherCluster(options);
   const client = new ClusterClient({ profile: { id: 'test', name: 'test', bootstrapServers } });
   const clusterId = (await client.metadata().finally(() => client.close())).clusterId ?? '';
   const previousDirectory = process.env.EDDY_STATE_DIR ?? '';
@@ -83,6 +81,7 @@ async function startEditor(folder: string) {
     registryUrl: undefined,
     security: {},
     clusterFile: undefined,
+    isAttached,
   };
   const withdraw = await announceEditorCluster([folder], cluster).finally(() => {
     process.env.EDDY_STATE_DIR = previousDirectory;
@@ -230,13 +229,19 @@ describe('eddy mcp', () => {
     assert.deepEqual((await mcp.call('cluster', { action: 'reset' })).keptConnectTopics, ['settings']);
   });
 
-  it("resets the editor's in-memory cluster without an argument", async () => {
+  it("resets its window's stored cluster without an argument", async () => {
     const folder = await createWorkspace();
-    const options = mergeServerOptions({}, { brokers: 1, port: 0, memoryFile: join(folder, 'saved') });
-    const server = await startServer(options, { onFailure: assert.ifError, log() {}, memoryChanged() {} });
-    cleanups.push(() => server.close());
-    const mcp = await open(folder, { env: { [serversVariable]: `127.0.0.1:${server.nodes[0]?.port}` } });
-    assert.equal((await mcp.call('cluster', { action: 'reset' })).owner, 'user');
+    const { bootstrapServers } = await startEditor(folder, { dataDirectory: join(folder, 'data') });
+    for (const env of [{}, { [serversVariable]: bootstrapServers.join() }]) {
+      const mcp = await open(folder, { env });
+      assert.equal((await mcp.call('cluster', { action: 'reset' })).owner, 'editor');
+    }
+  });
+
+  it('does not reset a stored cluster that its window is only attached to', async () => {
+    const folder = await createWorkspace();
+    await startEditor(folder, { dataDirectory: join(folder, 'data') }, true);
+    assert.match(await (await open(folder)).fail('cluster', { action: 'reset' }), /allowDeletion/);
   });
 
   it("joins the editor's cluster, and changes the cluster only on request", async () => {

@@ -1,7 +1,6 @@
 /** Starts an in-process cluster on a data directory and free ports, in the same way as the extension does. */
 import type { ServerOptions } from '../../src/cluster/server/control.ts';
 import { startCluster } from '../../src/cluster/server/startCluster.ts';
-import type { MemoryFileStore } from '../../src/cluster/server/storage/memoryFileStore.ts';
 import { RawClient } from './rawClient.ts';
 
 export interface StoredCluster {
@@ -13,9 +12,8 @@ export interface StoredCluster {
   close(): Promise<void>;
 }
 
-/** @param source a data directory, or the file of a saved in-memory cluster */
 export async function startStoredCluster(
-  source: string | MemoryFileStore,
+  directory: string,
   options: Partial<ServerOptions> = {},
 ): Promise<StoredCluster> {
   const lines: string[] = [];
@@ -26,7 +24,7 @@ export async function startStoredCluster(
     defaultReplicationFactor: 3,
     memoryLimitMebibytes: 256,
     topics: [],
-    ...(typeof source === 'string' && { storage: { directory: source, flush: 'os' as const } }),
+    storage: { directory, flush: 'os' as const },
   };
   const server = await startCluster(
     { ...defaults, ...options },
@@ -36,7 +34,6 @@ export async function startStoredCluster(
       },
       log: (line) => lines.push(line),
       memoryChanged: () => {},
-      disks: typeof source === 'string' ? undefined : source.disks,
     },
   );
   const port = server.listening[0]?.port ?? 0;
@@ -45,6 +42,6 @@ export async function startStoredCluster(
     port,
     lines,
     registryUrl: server.schemaRegistry?.url,
-    close: async () => void (await server.close()),
+    close: () => server.close(),
   };
 }

@@ -45,8 +45,8 @@ async function writeFixture(form: StoredForm): Promise<void> {
   await writeSchema(listening.schemaRegistry?.url ?? '');
   await writeSegments(new RawClient(port));
   await writeTransactions(port);
-  if (form === 'memory') await send(worker, { type: 'saveAllAndStop' });
-  if (form === 'stopped') await send(worker, { type: 'stop', save: false });
+  if (form === 'memory') await send(worker, { type: 'saveSnapshot', path: join(directory, 'saved') });
+  if (form === 'stopped') await send(worker, { type: 'stop', cause: 'stop' });
   await worker.terminate();
   pack(directory, `format-1-${version}-${form}`);
   rmSync(directory, { recursive: true });
@@ -63,7 +63,7 @@ function createOptions(form: StoredForm, directory: string): ServerOptions {
     configs,
     topics: [],
   };
-  if (form === 'memory') return { ...options, memoryFile: join(directory, 'saved') };
+  if (form === 'memory') return options;
   return { ...options, storage: { directory, flush: 'os' } };
 }
 

@@ -1,5 +1,4 @@
-/** The paths of a saved in-memory cluster. The brokers write these files, and the editor looks for them. */
-import { dirname, join } from 'node:path';
+/** The paths at which version 0.15 and earlier saved a cluster in memory. The next start converts that save. */
 
 /** Returns the temporary path that is used while the file is being written. */
 export function temporaryPath(path: string): string {
@@ -14,20 +13,7 @@ export function listMemoryFiles(memoryFile: string): readonly string[] {
   return [temporaryPath(memoryFile), memoryFile];
 }
 
-/**
- * Returns the path of an empty file that marks data which the user has saved, for example with Stop Cluster.
- * If a pinned file is damaged, the start fails instead of discarding it.
- */
-export function pinPath(memoryFile: string): string {
-  return `${memoryFile}.pinned`;
-}
-
-/** Returns the path of an automatic save that is being written. This file never counts as saved data. */
-export function backgroundPath(memoryFile: string): string {
-  return join(dirname(memoryFile), '.saving');
-}
-
-/** Returns the path to which a complete save moves before a save that lacks messages replaces it. */
+/** Returns the path of a complete save that a save without some messages has replaced. */
 export function displacedPath(memoryFile: string): string {
   return `${memoryFile}.displaced`;
 }

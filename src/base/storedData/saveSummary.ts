@@ -8,12 +8,9 @@ import { join } from 'node:path';
 
 export interface SaveSummary {
   readonly savedAtMs: number;
-  /**
-   * `stop` is a command of the user, and `close` ends the window. `deletion` is any save after which
-   * the cluster runs on: one that follows a deletion, or an automatic one. Stored files have that name.
-   */
-  readonly cause: 'stop' | 'close' | 'deletion';
-  /** Unknown if a broker was unavailable, or if not all messages were saved. */
+  /** `stop` is a command of the user, and `close` ends the window. */
+  readonly cause: 'stop' | 'close';
+  /** Unknown if a broker was unavailable. */
   readonly counts?: { readonly topics: number; readonly messages: number } | undefined;
 }
 

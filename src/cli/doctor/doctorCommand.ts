@@ -93,7 +93,6 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
     }
     if (findings.length > 0) return 1;
     const subjects = [
-      report.hasRecentCrash && 'the recent crash',
       offlineNotes.length > 0 && 'offline topics',
       limitNotes.length > 0 && 'storage limits',
       (ackHints.length > 0 || groups.some(mayBeStuck)) && 'consumer groups',

@@ -1,6 +1,5 @@
 /** Describes the problems that a diagnosis cannot find, for the `doctor` command and the MCP server. */
 
-import { crashAdvice } from '../../base/kafka/crashAdvice.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { describeConnectGap } from './connect/connectGap.ts';
 import type { FindingsReport } from './findingsReader.ts';
@@ -10,18 +9,10 @@ import type { FindingsReport } from './findingsReader.ts';
  * @param healAction the caller's instruction for clearing all faults
  */
 export function describeGaps(
-  {
-    unavailableRules,
-    omittedTopicCount,
-    completeness,
-    isPaused,
-    hasRecentCrash = false,
-    connectGaps = [],
-  }: FindingsReport,
+  { unavailableRules, omittedTopicCount, completeness, isPaused, connectGaps = [] }: FindingsReport,
   healAction: string,
 ): readonly string[] {
   return [
-    hasRecentCrash && crashAdvice,
     unavailableRules.length > 0 &&
       `these rules did not run, because they require an Eddy cluster and the Describe permission on it: ${unavailableRules.join(', ')}`,
     omittedTopicCount > 0 &&

@@ -387,7 +387,7 @@ export class Broker {
     this.#controller = undefined;
     this.#lifecycle.retryNow();
     if (leaderId !== this.nodeId) return;
-    const { configs, createTopicPolicy, minProducerId, scramHashes, random, newUuid } = this.#options;
+    const { configs, createTopicPolicy, scramHashes, random, newUuid } = this.#options;
     const image = this.image.clone();
     this.#controller = new Controller({
       image,
@@ -396,7 +396,6 @@ export class Broker {
       configs: configs.withDynamicConfigs(dynamicConfigs(image, this.nodeId)),
       timers: this.timers,
       createTopicPolicy,
-      minProducerId,
       scramHashes,
       random,
       newUuid,

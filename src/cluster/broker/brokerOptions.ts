@@ -29,7 +29,6 @@ export interface BrokerOptions {
   readonly messageReset: MessageReset;
   readonly hold: ClientHold;
   readonly createTopicPolicy: CreateTopicPolicy;
-  readonly minProducerId?: number | undefined;
   /** If omitted, all operations are allowed. */
   readonly authorizer?: AuthorizerOptions | undefined;
   readonly scramHashes?: ScramHashes | undefined;

@@ -253,7 +253,6 @@ export class Cluster {
       hold: this.hold,
       messageReset: this.#messageReset,
       createTopicPolicy: this.#options.createTopicPolicy ?? (() => undefined),
-      minProducerId: this.#options.minProducerId,
       authorizer: this.#options.authorizer,
       scramHashes: this.#options.scramHashes,
       now: this.#now,

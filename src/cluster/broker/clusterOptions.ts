@@ -71,8 +71,6 @@ export interface ClusterOptions {
    * runtime. If omitted, all legal names are allowed.
    */
   readonly createTopicPolicy?: CreateTopicPolicy;
-  /** The lowest ID for a new producer. Clients may hold lower IDs that a crash has removed from the data. */
-  readonly minProducerId?: number | undefined;
   /**
    * Serializes the messages between nodes. Simulations use it to detect objects that two nodes share by
    * accident.

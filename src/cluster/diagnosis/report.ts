@@ -28,6 +28,4 @@ export interface DiagnosisReport {
   readonly unavailableRules: readonly string[];
   /** True while injected faults or a broker failure would make a correct application look faulty. */
   readonly isPaused: boolean;
-  /** Set for a while after the cluster has returned to a save. No rule detects the harm to older clients. */
-  readonly hasRecentCrash?: boolean;
 }

@@ -17,15 +17,10 @@ export class RegistryStore {
   readonly #subjects = new Map<string, readonly SchemaVersion[]>();
   /** The configs by subject. The global config has the key null. */
   readonly #configs = new Map<string | null, RegistryConfig>();
-  readonly #minId: number;
   #highestId = 0;
 
-  constructor(minId = 1) {
-    this.#minId = minId;
-  }
-
   get nextId(): number {
-    return Math.max(this.#highestId + 1, this.#minId);
+    return this.#highestId + 1;
   }
 
   get highestId(): number {
@@ -40,7 +35,7 @@ export class RegistryStore {
   /** Returns undefined if no ID has been issued. The IDs below the minimum have gaps. */
   hasId(id: number): boolean | undefined {
     if (this.#highestId === 0) return undefined;
-    return id < this.#minId ? this.all.some((version) => version.id === id) : id <= this.#highestId;
+    return id <= this.#highestId;
   }
 
   /** Returns a subject's versions, oldest first. The list is empty for an unknown subject. */

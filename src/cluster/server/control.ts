@@ -5,6 +5,7 @@
  */
 
 import type { PortDenial } from '../../base/process/describePortDenial.ts';
+import type { SaveSummary } from '../../base/storedData/saveSummary.ts';
 import type { Fault } from '../../formats/faults/fault.ts';
 import type { NamingPolicy } from '../../formats/naming/policy.ts';
 import type { PublishedRange } from '../../formats/protocol/publishedRange.ts';
@@ -48,8 +49,6 @@ export type {
 } from './security/listenerSecurity.ts';
 export type { FlushPolicy, StorageLoss, StorageOptions } from './storage/storageOptions.ts';
 
-import type { CrashRecovery } from './crashRecovery.ts';
-
 /** The options for starting a cluster. */
 export interface ServerOptions {
   /** One port per broker, in order of node ID, starting at 1. 0 selects a free port. */
@@ -60,7 +59,6 @@ export interface ServerOptions {
   readonly autoCreateTopics: boolean;
   /** A new group member replaces the members that have closed their connections. Off if omitted. */
   readonly fastRejoin?: boolean | undefined;
-  readonly crashRecovery?: CrashRecovery | undefined;
   /** Kafka's `num.partitions` and `default.replication.factor`. */
   readonly defaultPartitions: number;
   readonly defaultReplicationFactor: number;
@@ -79,11 +77,6 @@ export interface ServerOptions {
   readonly containers?: ContainerListenerOptions | undefined;
   /** If omitted, the cluster exists only in memory. */
   readonly storage?: StorageOptions;
-  /**
-   * An in-memory cluster is saved to this file when it stops, and a small one also after changes. The next
-   * start restores it. If omitted, the data is lost when the process exits.
-   */
-  readonly memoryFile?: string;
   /** The absolute path of the cluster file. The server only reports it, in its status. */
   readonly clusterFile?: string | undefined;
   readonly hasSeedFiles?: boolean | undefined;
@@ -324,27 +317,17 @@ export type StatusResponse = Extract<ClusterResponse, { readonly type: 'status' 
 /** A copy of a stopped cluster's data, from a memory file to a data directory or back. */
 export interface DataConversion {
   readonly to: 'directory' | 'file';
-  /** The limit of the cluster that will use the copy. A snapshot has none. */
-  readonly limitBytes?: number;
   readonly file: string;
   readonly directory: string;
 }
 
 export type ControlRequest =
-  | { readonly type: 'start'; readonly options: ServerOptions; readonly stopFlag?: Int32Array }
-  /**
-   * With `save`, an in-memory cluster is written to its `memoryFile`, within limits of time and space. The
-   * host first sets the shared `stopFlag` to 1, because a running save blocks all messages.
-   */
-  | { readonly type: 'stop'; readonly save: boolean }
-  /** If not everything can be saved, the request fails and the cluster keeps running. */
-  | { readonly type: 'saveAllAndStop' }
+  | { readonly type: 'start'; readonly options: ServerOptions }
+  | { readonly type: 'stop'; readonly cause: SaveSummary['cause'] }
   | { readonly type: 'convertData'; readonly conversion: DataConversion }
   | ClusterRequest
   /** Replaces the naming policy. Undefined disables it. */
   | { readonly type: 'enforceNaming'; readonly policy: NamingPolicy | undefined }
-  /** Allows automatic saves until the cluster stops. They include the earlier changes. */
-  | { readonly type: 'enableAutoSave' }
   /** Writes the running cluster to a file. The folder is created, and an existing file is replaced. */
   | { readonly type: 'saveSnapshot'; readonly path: string }
   /**
@@ -368,8 +351,6 @@ export type ControlEvent =
       readonly brokers: readonly BrokerAddress[];
       readonly nodes: readonly NodeStatus[];
       readonly schemaRegistry?: RegistryStatus | undefined;
-      /** True if the cluster was restored from the memory file. */
-      readonly isRestored: boolean;
     }
   | (ClusterResponse & { readonly id: number })
   | { readonly type: 'converted'; readonly id: number; readonly clusterId: string }

@@ -30,7 +30,6 @@ const maxReadBytes = 1024 * 1024;
 
 export interface RegistryLogHost {
   readonly cluster: Cluster;
-  readonly minSchemaId?: number;
   /** Runs an action on the cluster after advancing its clock. Does nothing after the cluster is closed. */
   run(action: () => void): void;
   /** Resolves once all changes so far are written to disk. */
@@ -55,7 +54,7 @@ export class RegistryLog {
 
   constructor(host: RegistryLogHost) {
     this.#host = host;
-    this.#store = new RegistryStore(host.minSchemaId);
+    this.#store = new RegistryStore();
     this.#catchUp();
   }
 
@@ -195,7 +194,7 @@ export class RegistryLog {
     const topicId = image === undefined ? this.#topicId : image.topicsByName.get(schemasTopic)?.id;
     if (topicId !== this.#topicId) {
       this.#topicId = topicId;
-      this.#store = topicId === undefined ? new RegistryStore(this.#host.minSchemaId) : undefined;
+      this.#store = topicId === undefined ? new RegistryStore() : undefined;
       this.#position = { leaderEpoch: -1, offset: 0 };
     }
     const partition = this.#findLeader()?.partition;
@@ -203,7 +202,7 @@ export class RegistryLog {
     const { leaderEpoch, log, highWatermark } = partition;
     // Reload the store when the leader epoch changes, because an unclean election can change the log.
     if (this.#store === undefined || leaderEpoch !== this.#position.leaderEpoch) {
-      this.#store = new RegistryStore(this.#host.minSchemaId);
+      this.#store = new RegistryStore();
       this.#position = { leaderEpoch, offset: 0 };
     }
     for (let offset = Math.max(this.#position.offset, log.logStartOffset); offset < highWatermark;) {

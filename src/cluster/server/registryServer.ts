@@ -36,7 +36,6 @@ export class RegistryServer {
   readonly #storage = new Promise<RegistryLog>((resolve) => {
     this.#onReady = resolve;
   });
-  readonly #minSchemaId: number;
   #registryLog: RegistryLog | undefined;
   #status: RegistryStatus | undefined;
 
@@ -46,13 +45,11 @@ export class RegistryServer {
     log: (message: string) => void,
     logRejection = log,
     onEddyRequest?: () => void,
-    minSchemaId = 1,
   ) {
     this.#hostNames = new Set([loopbackHost, 'localhost', ...hostNames.map((name) => name.toLowerCase())]);
     this.#log = log;
     this.#logRejection = logRejection;
     this.#onEddyRequest = onEddyRequest;
-    this.#minSchemaId = minSchemaId;
   }
 
   get status(): RegistryStatus | undefined {
@@ -97,7 +94,7 @@ export class RegistryServer {
 
   /** Starts serving requests. Call it once the brokers are ready. */
   serve(brokers: Omit<RegistryLogHost, 'log'>): void {
-    this.#registryLog = new RegistryLog({ ...brokers, minSchemaId: this.#minSchemaId, log: this.#log });
+    this.#registryLog = new RegistryLog({ ...brokers, log: this.#log });
     this.#onReady?.(this.#registryLog);
   }
 

@@ -9,7 +9,6 @@ import { Cluster } from '../broker/cluster.ts';
 import { ClusterInspector } from '../broker/clusterInspector.ts';
 import type { ClusterObserver } from '../broker/clusterObserver.ts';
 import { BrokerConfigs } from '../broker/config/configs.ts';
-import type { Disk } from '../broker/disk.ts';
 import { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
 import type { HoldMode } from '../diagnosis/events.ts';
 import { Alarm, idleIntervalMs } from './alarm.ts';
@@ -51,9 +50,8 @@ import {
   noRegistryReason,
   readyNodeIds,
 } from './status.ts';
-import type { ClosedCluster, ExportedCluster } from './storage/memoryFileStore.ts';
 import { Persistence } from './storage/persistence.ts';
-import { exportRunningCluster } from './storage/snapshotFile.ts';
+import { type ExportedCluster, exportRunningCluster } from './storage/snapshotFile.ts';
 import { toClusterOptions, toMonitorOptions } from './toClusterOptions.ts';
 
 export class KafkaServer {
@@ -157,7 +155,7 @@ export class KafkaServer {
     const persistence =
       storage && (await Persistence.open(storage, nodeIds, (message, loss) => serverHost.log(message, loss)));
     const listeners = await openListeners(ports, serverHost).catch(async (error: unknown) => {
-      await persistence?.close();
+      await persistence?.abandon();
       throw error;
     });
     const server = new KafkaServer(serverHost, listeners, persistence);
@@ -220,10 +218,6 @@ export class KafkaServer {
 
   get clients(): readonly string[] {
     return listClientIds(this.#listeners.values());
-  }
-
-  get disks(): readonly Disk[] {
-    return this.#cluster.nodeIds.map((nodeId) => this.#cluster.disk(nodeId));
   }
 
   get memory(): MemoryStatus {
@@ -367,14 +361,12 @@ export class KafkaServer {
     this.monitor.pause();
   }
 
-  /** Closes all ports and connections, and finishes pending writes. Returns the nodes' in-memory data. */
-  async close(onProgress?: () => void): Promise<ClosedCluster> {
-    if (!this.#closed) {
-      this.#closePorts();
-      this.#cluster.close();
-      await this.#sockets.closeAfter(this.#persistence?.close(onProgress));
-    }
-    return this.#cluster;
+  /** Closes all ports and connections, and finishes pending writes. */
+  async close(onProgress?: () => void): Promise<void> {
+    if (this.#closed) return;
+    this.#closePorts();
+    this.#cluster.close();
+    await this.#sockets.closeAfter(this.#persistence?.close(onProgress));
   }
 
   #onNodeDown(nodeId: number): void {

@@ -3,7 +3,6 @@
  * the command line.
  */
 
-import type { GroupEvent, OffsetChange } from '../broker/group/groupEvents.ts';
 import type {
   AdditionalListener,
   ClusterEvent,
@@ -17,9 +16,8 @@ import type {
   StorageLoss,
   StorageOptions,
 } from './control.ts';
-import type { CrashRecovery } from './crashRecovery.ts';
 import type { RegistryServer } from './registryServer.ts';
-import type { InitialDisks } from './storage/memoryFileStore.ts';
+import type { InitialDisks } from './storage/recoverMemoryFile.ts';
 
 export interface ServerHost {
   readonly configs: Readonly<Record<string, string>>;
@@ -39,7 +37,6 @@ export interface ServerHost {
   readonly disks?: InitialDisks | undefined;
   /** The registry starts serving when the brokers are ready, and closes with them. */
   readonly registry?: RegistryServer | undefined;
-  readonly crashRecovery?: CrashRecovery | undefined;
   /** Returns the reason why the topic must not be created, or undefined if the name is allowed. */
   createTopicPolicy?(name: string): string | undefined;
   /**
@@ -60,13 +57,6 @@ export interface ServerHost {
   event?(event: ClusterEvent): void;
   /** Reports a completed client request, while tracing is on. */
   onRequestCompleted?(trace: RequestTrace): void;
-  /**
-   * Reports a request with which the user deletes data. It is called again at the response, if there is one,
-   * because a fault can delay the deletion.
-   */
-  onUserDeletion?(): void;
-  /** Reports each event of a group, and each commit, even if it repeats an offset. */
-  onGroupChange?(change: GroupEvent | OffsetChange): void;
   /** Reports a significant change in memory usage. */
   memoryChanged(memory: MemoryStatus): void;
 }

@@ -4,10 +4,8 @@
  */
 
 import { hostname, platform } from 'node:os';
-import { crashAdvice } from '../../base/kafka/crashAdvice.ts';
 import { getLimitMebibytes } from '../../base/kafka/messageLimit.ts';
 import type { ServerOptions } from './control.ts';
-import { getMinIds, isRecentRecovery } from './crashRecovery.ts';
 import { loopbackHost } from './network/loopback.ts';
 import { checkListenerPorts } from './network/nodeRoutes.ts';
 import type { RegistryServer } from './registryServer.ts';
@@ -65,7 +63,6 @@ export async function startCluster(options: ServerOptions, host: StartClusterHos
   try {
     const server = await Promise.race([startServer(options, { ...host, onFailure, registry }), failure]);
     rejectStart = undefined;
-    if (isRecentRecovery(options.crashRecovery)) host.log(crashAdvice);
     return server;
   } catch (error) {
     registry?.close();
@@ -86,7 +83,6 @@ async function openRegistry(
     (message) => host.log(message),
     host.logRegistryRejection,
     host.onClientAccess,
-    getMinIds(options.crashRecovery).schemaId,
   );
   await registry.listen(options.schemaRegistryPort);
   return registry;
@@ -121,11 +117,7 @@ async function startServer(options: ServerOptions, host: StartClusterHost): Prom
     disabledRules: options.disabledRules,
     processLookup: options.processLookup ?? true,
     hasSeedFiles: options.hasSeedFiles,
-    crashRecovery: options.crashRecovery,
-    origin: {
-      isTemporary: options.storage === undefined && options.memoryFile === undefined,
-      clusterFile: options.clusterFile,
-    },
+    origin: { isTemporary: options.storage === undefined, clusterFile: options.clusterFile },
     ...host,
   };
   return await KafkaServer.start(options.ports, serverHost, options.topics);

@@ -1,17 +1,8 @@
-/** Describes the data of a running cluster for the summary file of its save. */
+/** Describes the data of a running cluster for the summary file that a stop writes. */
 import type { SaveSummary } from '../../base/storedData/saveSummary.ts';
 import { schemasTopic } from '../../formats/schema/schemasTopic.ts';
 import type { KafkaServer } from './server.ts';
 import { isDisturbed } from './status.ts';
-import type { DataSize } from './storage/dataTracker.ts';
-
-/** Counting reads each new batch, which can block the brokers longer than an automatic save does. */
-const maxCountedBytes = 4 * 1024 * 1024;
-
-export function summarizeAutoSave(server: KafkaServer, { messageBytes }: DataSize): SaveSummary {
-  if (messageBytes > maxCountedBytes) return { savedAtMs: Date.now(), cause: 'deletion' };
-  return summarizeSave(server, 'deletion');
-}
 
 export function summarizeSave(server: KafkaServer, cause: SaveSummary['cause']): SaveSummary {
   const savedAtMs = Date.now();

@@ -3,14 +3,13 @@
 import { codecs } from '../../formats/compression/codecs.ts';
 import type { ClusterOptions } from '../broker/clusterOptions.ts';
 import { newClusterId } from './clusterId.ts';
-import { getMinIds } from './crashRecovery.ts';
 import type { MonitorHost } from './monitor/monitorHost.ts';
 import type { NodeListener } from './network/listener.ts';
 import { loopbackHost } from './network/loopback.ts';
 import { createSaslOptions } from './security/saslOptions.ts';
 import type { ServerHost } from './serverHost.ts';
 import { toDiskBudgetOptions } from './storage/diskSpace.ts';
-import type { InitialDisks } from './storage/memoryFileStore.ts';
+import type { InitialDisks } from './storage/recoverMemoryFile.ts';
 
 export function toClusterOptions(
   host: ServerHost,
@@ -27,7 +26,6 @@ export function toClusterOptions(
     memoryLimitBytes: host.memoryLimitBytes,
     diskBudget: host.storage && toDiskBudgetOptions(host.storage),
     createTopicPolicy: (name) => host.createTopicPolicy?.(name),
-    minProducerId: getMinIds(host.crashRecovery).producerId,
     clusterId: disks?.clusterId ?? newClusterId(Math.random),
     ...(disks && { memory: disks.memory, openDisk: (nodeId) => disks.disk(nodeId) }),
   };

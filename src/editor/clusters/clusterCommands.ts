@@ -9,12 +9,12 @@ import { embeddedId } from '../commands/clusterConnection.ts';
 import type { CommandCluster } from '../commands/commandCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
-import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { pick } from '../common/quickInputs.ts';
 import { copyWithStatus, showNotice, showStatus } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { brokerCommands } from './brokerCommands.ts';
+import { confirmDiscard } from './lifecyclePrompts.ts';
 import type { LocalCluster } from './localCluster.ts';
 import { nameLocalCluster } from './nameLocalCluster.ts';
 import { clusterSection, readConfiguredPlace } from './settings.ts';
@@ -33,11 +33,10 @@ export function registerClusterCommands(
       abortTransaction(vsCodeDialogs, service, transactionalId),
     'eddy.cluster.stop': () => runAndReport(local, 'stop'),
     'eddy.cluster.restart': () => runAndReport(local, 'restart'),
-    'eddy.cluster.discardAndStop': () => discardAndStop(local),
-    'eddy.cluster.discardAndRestart': () => discardAndRestart(local),
+    'eddy.cluster.discardAndStop': () => discard(local, 'discardAndStop'),
+    'eddy.cluster.discardAndRestart': () => discard(local, 'discardAndRestart'),
     'eddy.cluster.detach': () => local.stop(),
     'eddy.cluster.attach': () => local.attachToPortOwner(),
-    'eddy.cluster.keepOnDisk': () => keepOnDisk(local),
     'eddy.cluster.openPortSetting': () =>
       vscode.commands.executeCommand('workbench.action.openSettings', `${clusterSection}.port`),
     'eddy.cluster.menu': (cluster) => showMenu(cluster, local),
@@ -48,20 +47,6 @@ export function registerClusterCommands(
     'eddy.cluster.showLog': () => log.show(),
     'eddy.cluster.deleteData': () => deleteStoredData(local),
   } satisfies Handlers;
-}
-
-/** Enables persistence in this workspace. If the cluster runs, `watchRestartSettings` offers the restart. */
-async function keepOnDisk(local: LocalCluster): Promise<void> {
-  const setting = `${clusterSection}.persistence`;
-  if (vscode.workspace.workspaceFolders === undefined || !vscode.workspace.isTrusted) {
-    // Only the user setting applies here. It affects all workspaces, so the user must change it.
-    await vscode.commands.executeCommand('workbench.action.openSettings', setting);
-    return;
-  }
-  await vscode.workspace
-    .getConfiguration()
-    .update(setting, 'workspace', vscode.ConfigurationTarget.Workspace);
-  await withViewProgress(() => local.start());
 }
 
 /** The side bar and the status bar may show another cluster, so a window with several gets a result. */
@@ -79,30 +64,15 @@ async function runAndReport(
     showStatus(vscode.l10n.t('Stopped: {0}', name));
 }
 
-async function discardAndStop(local: LocalCluster): Promise<void> {
-  if (await confirmDataLoss(local, vscode.l10n.t('Delete and Stop')))
-    await runAndReport(local, 'discardAndStop');
-}
-
-async function discardAndRestart(local: LocalCluster): Promise<void> {
-  if (await confirmDataLoss(local, vscode.l10n.t('Delete and Restart')))
-    await runAndReport(local, 'discardAndRestart');
-}
-
-/**
- * Prompts for confirmation before an action deletes the topics of an in-memory cluster. A persistent or empty
- * cluster needs no confirmation.
- */
-async function confirmDataLoss(local: LocalCluster, action: string): Promise<boolean> {
-  // The start may be restoring saved data.
+async function discard(local: LocalCluster, command: 'discardAndStop' | 'discardAndRestart'): Promise<void> {
   if (local.status.kind !== 'running') await local.pendingStart;
-  if (local.status.kind !== 'running' || local.isPersistent) return true;
-  const cluster = await local.connection?.service.metadata().catch(() => undefined);
-  if (cluster?.topics.every((topic) => topic.internal)) return true;
-  const detail = vscode.l10n.t(
-    'All topics, messages, consumer groups, offsets, and schemas of this workspace are deleted permanently.',
-  );
-  return await confirmDeletion(vscode.l10n.t('Delete the data of the embedded cluster?'), detail, action);
+  const { connection, status } = local;
+  if (status.kind !== 'running')
+    throw new Error(vscode.l10n.t('The embedded cluster is not running in this window. Start it first.'));
+  if (!(await confirmDiscard(command === 'discardAndStop' ? 'stop' : 'restart', local.isPersistent))) return;
+  if (local.connection !== connection)
+    throw new Error(vscode.l10n.t('The cluster stopped or restarted during the prompt. Try again.'));
+  await runAndReport(local, command);
 }
 
 async function showMenu(cluster: CommandCluster, local: LocalCluster): Promise<void> {
@@ -158,7 +128,7 @@ async function copyBootstrapServers(
 }
 
 /**
- * Offers to restart the cluster with its data when one of two settings changes. The restart is not automatic,
+ * Offers to restart the cluster when one of two settings changes. The restart is not automatic,
  * because clients may be connected. VS Code replaces an earlier notification that has the same text.
  */
 function watchRestartSettings(local: LocalCluster): vscode.Disposable {
@@ -174,13 +144,15 @@ function watchRestartSettings(local: LocalCluster): vscode.Disposable {
     if (hasChanged('persistence') && (readConfiguredPlace() === 'disk') !== local.isPersistent) {
       void offerRestart(
         local.isPersistent
-          ? vscode.l10n.t('Restart the Kafka cluster to move its data from disk to memory.')
-          : vscode.l10n.t('Restart the Kafka cluster to move its data to disk.'),
+          ? vscode.l10n.t('Restart the Kafka cluster to make it temporary. Its stored data is kept.')
+          : vscode.l10n.t(
+              'Restart the Kafka cluster to store its data. The current, temporary data is lost.',
+            ),
       );
     } else if (hasChanged('schemaRegistry.port')) {
       void offerRestart(
         vscode.l10n.t(
-          'The schema registry port takes effect when the Kafka cluster restarts. Its topics and messages are kept.',
+          'The schema registry port takes effect when the Kafka cluster restarts. Its stored data is kept.',
         ),
       );
     }

@@ -1,26 +1,22 @@
-/** Notifications for an embedded cluster that fails to start, stops unexpectedly or is restored. */
+/** Notifications for an embedded cluster that fails to start or stops unexpectedly. */
 
 import * as vscode from 'vscode';
-import type { DataStatus } from '../../services/clusters/embedded/clusterStatus.ts';
 import type { LifecycleNotice } from '../../services/clusters/embedded/lifecycleHost.ts';
-import { describeRestartAdvice } from '../../views/sidebar/stoppedClusterRows.ts';
 import { runCommand } from '../commands/runCommand.ts';
-import { showNotice, showStatus } from '../common/showNotice.ts';
-import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
+import { showNotice } from '../common/showNotice.ts';
 
 export async function notifyLifecycle(
   notice: LifecycleNotice,
-  data: DataStatus,
+  isPersistent: boolean,
   log: vscode.LogOutputChannel,
 ): Promise<unknown> {
   switch (notice.kind) {
     case 'startFailed':
       log.error(`cluster did not start: ${notice.reason}`);
-      return await notifyStartFailed(notice.reason, log);
+      return await notifyStartFailed(notice.reason, log, notice.isStorageError);
     case 'crashed':
-      return await offerRestart(notice.reason, data, log);
-    case 'notSaved':
-      return await offerRestart(vscode.l10n.t('VS Code ended before the cluster was saved'), data, log);
+      log.error(`cluster ended: ${notice.reason}`);
+      return await offerRestart(describeExit(notice.reason, isPersistent), log, notice.isStorageError);
     case 'snapshotAdded':
       log.info(`moved saved data to the snapshot ${notice.name}`);
       return await showNotice(
@@ -30,67 +26,45 @@ export async function notifyLifecycle(
           notice.name,
         ),
       );
-    case 'notMoved': {
-      log.warn(`could not move the saved data: ${notice.reason}`);
-      const result =
-        notice.place === 'disk'
-          ? vscode.l10n.t('Could not move the saved data. The cluster uses its data on disk.')
-          : vscode.l10n.t('Could not move the saved data. The cluster runs in memory.');
-      return await showNotice(
-        'warning',
-        `${result} ${vscode.l10n.t('The next restart tries again.')} ${notice.reason}`,
-      );
-    }
   }
 }
 
-export async function notifyStartFailed(reason: string, log: vscode.LogOutputChannel): Promise<void> {
+export async function notifyStartFailed(
+  reason: string,
+  log: vscode.LogOutputChannel,
+  isStorageError = false,
+): Promise<void> {
+  const message = vscode.l10n.t('Could not start the Kafka cluster: {0}', reason);
+  if (isStorageError) return await offerRestart(message, log, true);
   const openSettings = vscode.l10n.t('Open Settings');
   const showLog = vscode.l10n.t('Show Log');
-  const message = vscode.l10n.t('Could not start the Kafka cluster: {0}', reason);
   const choice = await showNotice('error', message, openSettings, showLog);
   if (choice === openSettings) await runCommand('eddy.cluster.openSettings');
   else if (choice === showLog) log.show(true);
 }
 
-async function offerRestart(reason: string, data: DataStatus, log: vscode.LogOutputChannel): Promise<void> {
-  log.error(`cluster ended: ${reason}`);
+async function offerRestart(
+  message: string,
+  log: vscode.LogOutputChannel,
+  isStorageError = false,
+): Promise<void> {
   const start = vscode.l10n.t('Start Cluster');
+  const startTemporary = vscode.l10n.t('Start Temporary Cluster');
   const showLog = vscode.l10n.t('Show Log');
-  const keepOnDisk = vscode.l10n.t('Keep Cluster on Disk');
-  const actions = data.hasLostChanges ? [start, keepOnDisk, showLog] : [start, showLog];
-  const sentences = [describeExit(reason, data)];
-  if (data.hasLostChanges) sentences.push(describeRestartAdvice(vsCodeDialogs.l10n));
-  const choice = await showNotice('error', sentences.join(' '), ...actions);
+  const actions = isStorageError ? [start, startTemporary, showLog] : [start, showLog];
+  const choice = await showNotice('error', message, ...actions);
   if (choice === start) await runCommand('eddy.cluster.start');
-  else if (choice === keepOnDisk) await runCommand('eddy.cluster.keepOnDisk');
+  else if (choice === startTemporary) await runCommand('eddy.cluster.startTemporary');
   else if (choice === showLog) log.show(true);
 }
 
-function describeExit(reason: string, { hasLostChanges, savedData }: DataStatus): string {
-  if (!hasLostChanges)
+function describeExit(reason: string, isPersistent: boolean): string {
+  if (isPersistent)
     return vscode.l10n.t('The Kafka cluster stopped unexpectedly: {0}. Its stored data is kept.', reason);
-  const lastSave = savedData?.find(({ place }) => place === 'memory');
-  if (lastSave?.summary !== undefined)
-    return vscode.l10n.t(
-      'The Kafka cluster stopped unexpectedly: {0}. Any changes since {1} are lost.',
-      reason,
-      vsCodeDialogs.l10n.dateTime(lastSave.summary.savedAtMs),
-    );
-  if (lastSave !== undefined)
-    return vscode.l10n.t(
-      'The Kafka cluster stopped unexpectedly: {0}. The changes since its last start are lost.',
-      reason,
-    );
   return vscode.l10n.t(
     'The Kafka cluster stopped unexpectedly: {0}. Its topics and messages are lost.',
     reason,
   );
-}
-
-export function notifyRestored(log: vscode.LogOutputChannel): void {
-  log.info('restored the topics, messages and offsets from the last save');
-  showStatus(vscode.l10n.t('Kafka cluster restored'));
 }
 
 export function notifySeedInterrupted(): void {

@@ -18,7 +18,6 @@ import {
   planPreparation,
   type StoredStart,
 } from '../../services/clusters/embedded/preparation.ts';
-import { getPlaceDirectory } from '../../services/clusters/embedded/savedDataStore.ts';
 import { type FileSelection, selectStartFile } from '../../services/clusters/embedded/selectStartFile.ts';
 import { avoidDeniedRegistryPort } from '../../services/clusters/embedded/serverOptions.ts';
 import {
@@ -31,10 +30,10 @@ import {
   startsRegistry,
   usesDefaultRegistryPort,
 } from '../../services/clusters/embedded/startPlan.ts';
-import { readStoredAppliedFile } from '../../services/clusters/embedded/storedData.ts';
-import { writeAppliedFile } from '../../services/project/appliedFile.ts';
+import { readAppliedFile, writeAppliedFile } from '../../services/project/appliedFile.ts';
 import type { ClusterFile } from '../../services/project/clusterFile.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
+import { hasUnfinishedSeed, setUnfinishedSeed } from '../../services/project/seedMarker.ts';
 import type { ClusterConnection } from '../commands/clusterConnection.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { showNotice } from '../common/showNotice.ts';
@@ -67,8 +66,8 @@ export class ClusterProject {
   /** The sources of the last start. */
   #sources: StartSources | undefined;
   #stored: StoredStart | undefined;
-  /** The directory of the cluster's data, which also has the copy of the applied file. */
-  #directory = '';
+  /** The directory of the cluster's data, with the copy of the applied file. A temporary cluster has none. */
+  #directory: string | undefined;
   #confirmed: FileSelection | undefined;
   #pending: PendingChanges | undefined;
   #preparation = new AbortController();
@@ -122,28 +121,32 @@ export class ClusterProject {
   async markApplied(file: LoadedClusterFile | undefined): Promise<void> {
     this.#file = file;
     this.#onDidChangeFile();
+    if (this.#directory === undefined) return;
     await writeAppliedFile(this.#directory, file ?? { content: {} }).catch((error: unknown) =>
       this.#dependencies.log.warn(`could not store the applied cluster file: ${errorMessage(error)}`),
     );
   }
 
-  /** Returns undefined if the user cancels, or after notifying the user that the configuration is invalid. */
+  /**
+   * Returns undefined if the user cancels, or after notifying the user that the configuration is invalid.
+   * @throws {Error} if the data directory cannot be read
+   */
   async readStartPlan({ place, previous, brokerCount }: PlanRequest): Promise<StartPlan | undefined> {
     this.#preparation = new AbortController();
     const { log, readSecurity, storagePaths } = this.#dependencies;
     const security = await readSecurity().catch((error) => void notifyStartFailed(errorMessage(error), log));
     if (security === undefined) return undefined;
     const path = findProjectFile(log);
+    const directory = place === 'disk' ? storagePaths.dataDirectory : undefined;
+    this.#directory = directory;
+    const applied =
+      directory !== undefined && vscode.workspace.isTrusted ? await readAppliedFile(directory) : undefined;
     try {
-      const persistence = place === 'disk' ? 'workspace' : 'memory';
+      const persistence = place === 'disk' ? 'workspace' : 'none';
       const configured = readClusterSettings();
       const settings = { ...configured, persistence, brokers: brokerCount ?? configured.brokers } as const;
       const explicitSettings = new Set(listExplicitSettings());
       if (brokerCount !== undefined) explicitSettings.add('brokers');
-      this.#directory = getPlaceDirectory(storagePaths, place);
-      const applied = vscode.workspace.isTrusted
-        ? await readStoredAppliedFile(storagePaths, place)
-        : undefined;
       const base = { settings, explicitSettings, security, dataDirectory: storagePaths.dataDirectory };
       const selection =
         this.#confirmed ??
@@ -197,19 +200,17 @@ export class ClusterProject {
   /**
    * Resolves when the file's topics, schemas, ACLs and seed messages are there, or after `cancel`. After a
    * failure, the user is notified and the cluster keeps running, so that it can be inspected.
-   * @param isRestored whether an in-memory cluster has its saved data
    */
-  async prepare(
-    options: ServerOptions,
-    connection: ClusterConnection | undefined,
-    isRestored: boolean,
-  ): Promise<void> {
+  async prepare(options: ServerOptions, connection: ClusterConnection | undefined): Promise<void> {
     if (connection === undefined) return;
     const { file } = this;
     const { log } = this.#dependencies;
     const { signal } = this.#preparation;
     if (file === undefined) return await this.markApplied(undefined);
-    const plan = planPreparation(file, options, this.#stored, isRestored);
+    const plan = planPreparation(file, options, this.#stored);
+    if (this.#stored !== undefined && hasUnfinishedSeed(this.#dependencies.storagePaths.dataDirectory))
+      notifySeedInterrupted();
+    await this.#setUnfinishedSeed(Boolean(plan.file.content.seed?.length));
     await this.markApplied(plan.fileToStore);
     if (
       options.schemaRegistryPort !== undefined &&
@@ -233,17 +234,20 @@ export class ClusterProject {
       );
     });
     await Promise.race([preparation, once(signal, 'abort')]);
+    if (signal.aborted) return;
+    await this.#setUnfinishedSeed(false);
     // The side bar has read the ACLs and schemas before they were created.
-    if (!signal.aborted) void runCommand('eddy.refresh');
-    if (signal.reason === 'save' && plan.canLoseSeed) notifySeedInterrupted();
+    void runCommand('eddy.refresh');
   }
 
-  /**
-   * Call this before the cluster stops. Otherwise the stop would wait for the seed files.
-   * @param reason `save` if the incomplete data remains
-   */
-  cancel(reason?: 'save'): void {
-    this.#preparation.abort(reason);
+  /** Call this before the cluster stops. Otherwise the stop would wait for the seed files. */
+  cancel(): void {
+    this.#preparation.abort();
+  }
+
+  /** Never rejects, because the marker only selects a notification. */
+  async #setUnfinishedSeed(isUnfinished: boolean): Promise<void> {
+    if (this.#directory !== undefined) await setUnfinishedSeed(this.#directory, isUnfinished).catch(() => {});
   }
 
   /** @param continuesRun true if the brokers must keep the ports of the previous run */

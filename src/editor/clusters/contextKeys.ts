@@ -12,7 +12,6 @@ export function trackContextKeys(
 ): vscode.Disposable {
   const lastValues = new Map<string, boolean>();
   const update = (): void => {
-    const { status } = clusters.local;
     const registry = clusters.control?.schemaRegistry;
     const nodes = clusters.control?.nodes ?? [];
     const hasBrokerFault = nodes.some(
@@ -21,15 +20,12 @@ export function trackContextKeys(
     const kinds = new Set(activities.running.map(({ activity }) => activity.kind));
     const values = {
       'eddy.cluster.readOnly': clusters.remote?.readOnly === true,
-      'eddy.cluster.runsInMemory': status.kind === 'running' && !clusters.local.isPersistent,
       'eddy.cluster.canFailRegistry': registry?.url !== undefined && registry.isUnavailable !== true,
       'eddy.cluster.canControl': nodes.length > 0,
       'eddy.cluster.hasDownBroker': nodes.some(({ state }) => state !== 'running'),
       'eddy.cluster.hasFault': hasBrokerFault || registry?.isUnavailable === true,
       'eddy.cluster.hasRegistry': clusters.current?.registry !== undefined,
       'eddy.cluster.hasSaved': remotes.list.length > 0,
-      // VS Code would show the welcome view until it has received the rows that report a crash.
-      'eddy.cluster.hidesWelcome': status.kind === 'stopped' && status.mayHaveLostChanges === true,
       'eddy.example.isActive': kinds.has('example'),
       'eddy.kafkaFile.hasSchedule': kinds.has('schedule'),
       'eddy.kafkaFile.hasConsumer': kinds.has('consumer'),

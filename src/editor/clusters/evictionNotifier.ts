@@ -2,7 +2,6 @@
 import * as vscode from 'vscode';
 import type { ClusterStatus } from '../../services/clusters/embedded/clusterStatus.ts';
 import { describeTrimmedTopic } from '../../services/clusters/embedded/describeUsage.ts';
-import { runCommand } from '../commands/runCommand.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { clusterSection } from './settings.ts';
 
@@ -12,17 +11,14 @@ export class EvictionNotifier {
   update(status: ClusterStatus): void {
     const memory = status.kind === 'running' ? status.memory : undefined;
     const text = memory && describeTrimmedTopic(memory.trimmedTopic, memory, vscode.l10n);
-    if (text !== undefined && !this.#hasNotified) void notify(text, memory?.diskBytes === undefined);
+    if (text !== undefined && !this.#hasNotified) void notify(text);
     this.#hasNotified = memory?.trimmedTopic !== undefined;
   }
 }
 
-async function notify(text: string, isInMemory: boolean): Promise<void> {
-  const keepOnDisk = vscode.l10n.t('Keep Cluster on Disk');
+async function notify(text: string): Promise<void> {
   const openSettings = vscode.l10n.t('Open Settings');
-  const actions = isInMemory ? [keepOnDisk, openSettings] : [openSettings];
-  const choice = await showNotice('warning', text, ...actions);
-  if (choice === keepOnDisk) await runCommand('eddy.cluster.keepOnDisk');
-  else if (choice === openSettings)
+  const choice = await showNotice('warning', text, openSettings);
+  if (choice === openSettings)
     await vscode.commands.executeCommand('workbench.action.openSettings', `${clusterSection} limit`);
 }

@@ -1,67 +1,46 @@
 /** The dialogs of a start or a stop that cannot simply keep the data. Their default buttons lose nothing. */
 import * as vscode from 'vscode';
-import type { LifecycleHost } from '../../services/clusters/embedded/lifecycleHost.ts';
 import {
   formatPendingChanges,
   hasDeletingChange,
   type PendingChange,
 } from '../../services/clusters/embedded/pendingChanges.ts';
-import type { SavedData } from '../../services/clusters/embedded/savedDataStore.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
-import { describeSavedData } from '../../views/sidebar/stoppedClusterRows.ts';
+import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { showDialog } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 
-export const lifecyclePrompts = {
-  async chooseData(configured, other) {
-    const toLabel = ({ place }: SavedData): string =>
-      place === 'disk' ? vscode.l10n.t('Use Data from Disk') : vscode.l10n.t('Use Data from Memory');
-    const savedAtMs = ({ summary }: SavedData): number => summary?.savedAtMs ?? 0;
-    const newestFirst = [configured, other].sort((first, second) => savedAtMs(second) - savedAtMs(first));
-    const choice = await vsCodeDialogs.confirm({
-      severity: 'warning',
-      message: vscode.l10n.t('This workspace has two saved clusters. Which one do you want to start?'),
-      detail: [
-        ...newestFirst.map((data) => describeSavedData(data, vsCodeDialogs.l10n)),
-        vscode.l10n.t('The cluster that you do not choose becomes a snapshot.'),
-      ].join('\n\n'),
-      actions: newestFirst.map(toLabel),
-    });
-    return newestFirst.find((data) => toLabel(data) === choice)?.place;
-  },
+export async function chooseBrokerCount(
+  storedCount: number,
+  configuredCount: number,
+): Promise<'keep' | 'delete' | undefined> {
+  const keep = vscode.l10n.t('Start with Saved Data');
+  const choice = await vsCodeDialogs.confirm({
+    severity: 'warning',
+    message: vscode.l10n.t(
+      'The number of brokers of the embedded cluster has changed from {0} to {1}.',
+      storedCount,
+      configuredCount,
+    ),
+    detail: vscode.l10n.t(
+      'The saved data works only with its original number of brokers. To use the new number, delete all topics, messages, offsets, and schemas.',
+    ),
+    actions: [keep, vscode.l10n.t('Delete Data and Start')],
+  });
+  if (choice === undefined) return undefined;
+  return choice === keep ? 'keep' : 'delete';
+}
 
-  async chooseBrokerCount(storedCount, configuredCount) {
-    const keep = vscode.l10n.t('Start with Saved Data');
-    const choice = await vsCodeDialogs.confirm({
-      severity: 'warning',
-      message: vscode.l10n.t(
-        'The number of brokers of the embedded cluster has changed from {0} to {1}.',
-        storedCount,
-        configuredCount,
-      ),
-      detail: vscode.l10n.t(
-        'The saved data works only with its original number of brokers. To use the new number, delete all topics, messages, offsets, and schemas.',
-      ),
-      actions: [keep, vscode.l10n.t('Delete Data and Start')],
-    });
-    if (choice === undefined) return undefined;
-    return choice === keep ? 'keep' : 'delete';
-  },
-
-  async confirmPartialSave(reason) {
-    const stop = vscode.l10n.t('Delete Unsaved Data and Stop');
-    const advice = vscode.l10n.t(
-      'The cluster is still running. Fix the cause and try again. If you stop it now, Eddy saves as many of the newest messages as it can, which may be none.',
-    );
-    const choice = await vsCodeDialogs.confirm({
-      severity: 'warning',
-      message: vscode.l10n.t('Could not save all data of the embedded cluster.'),
-      detail: `${reason}\n\n${advice}`,
-      actions: [vscode.l10n.t('Keep Running'), stop],
-    });
-    return choice === stop;
-  },
-} satisfies Partial<LifecycleHost>;
+/** Prompts before a stop or a restart that deletes the data of the running cluster. */
+export function confirmDiscard(command: 'stop' | 'restart', isPersistent: boolean): Promise<boolean> {
+  const action = command === 'stop' ? vscode.l10n.t('Delete and Stop') : vscode.l10n.t('Delete and Restart');
+  const detail = isPersistent
+    ? vscode.l10n.t(
+        'All topics, messages, consumer groups, offsets, and schemas of this workspace are deleted permanently.',
+      )
+    : vscode.l10n.t('A temporary cluster loses its data when it stops or the window reloads.');
+  return confirmDeletion(vscode.l10n.t('Delete the data of the embedded cluster?'), detail, action);
+}
 
 /** Prompts before a cluster that has data starts with a changed cluster file. */
 export async function confirmFileChanges(

@@ -30,19 +30,18 @@ import type { LifecycleCommand } from '../../services/clusters/embedded/lifecycl
 import { hasRunningMajority } from '../../services/clusters/embedded/majority.ts';
 import { findRegistry } from '../../services/clusters/embedded/probe.ts';
 import { RunTracker } from '../../services/clusters/embedded/runTracker.ts';
-import { getPlaceDirectory } from '../../services/clusters/embedded/savedDataStore.ts';
 import { readAutoCreateTopics } from '../../services/clusters/embedded/serverOptions.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
 import { withStartupMarker } from '../../services/project/startupMarker.ts';
 import { createClusterWorker } from '../../services/threads/controlChannel.ts';
 import type { ClusterConnection } from '../commands/clusterConnection.ts';
-import { notifyLifecycle, notifyRestored } from './clusterNotifications.ts';
+import { notifyLifecycle } from './clusterNotifications.ts';
 import { ClusterProject, type ClusterProjectDependencies } from './clusterProject.ts';
 import { createConnection, getConnectionKey, localProfile } from './createConnection.ts';
 import { EvictionNotifier } from './evictionNotifier.ts';
-import { lifecyclePrompts } from './lifecyclePrompts.ts';
+import { chooseBrokerCount, confirmDiscard } from './lifecyclePrompts.ts';
 import { inspectPortConflict, notifyPortConflict } from './portConflict.ts';
-import { readConfiguredLimitBytes, readConfiguredPlace } from './settings.ts';
+import { hasSelectedDisk, readConfiguredPlace } from './settings.ts';
 import { StorageWarnings } from './storageWarnings.ts';
 
 export interface LocalClusterDependencies extends ClusterProjectDependencies {
@@ -103,17 +102,18 @@ export class LocalCluster implements vscode.Disposable {
   }
 
   get status(): ClusterStatus {
-    const state = this.#embedded.state;
-    const { savedData, hasLostChanges, mayHaveLostChanges } = this.#lifecycle;
+    const { state, bootstrapServers } = this.#embedded;
+    const { savedData } = this.#lifecycle;
     if (this.#attachment !== undefined) {
       const { cluster, isAlive } = this.#attachment;
       if (!isAlive) return { kind: 'gone', owner: cluster.owner };
       return { kind: 'attached', ...cluster, services: this.#attachedControl, savedData };
     }
-    if (state.kind === 'stopped')
-      return { ...state, savedData, hasLostChanges, mayHaveLostChanges, conflict: this.#conflict };
-    if (state.kind === 'failed') return { ...state, savedData, hasLostChanges };
-    return state.kind === 'running' ? { ...state, bootstrapServers: this.#embedded.bootstrapServers } : state;
+    if (state.kind === 'stopped') {
+      // The rows of the saved data promise that the next start restores it.
+      return { ...state, ...(readConfiguredPlace() === 'disk' && { savedData }), conflict: this.#conflict };
+    }
+    return state.kind === 'running' ? { ...state, bootstrapServers, isTemporary: !this.isPersistent } : state;
   }
 
   /** The nodes and events of the embedded cluster. Undefined unless it runs in this window. */
@@ -153,10 +153,9 @@ export class LocalCluster implements vscode.Disposable {
     return this.#lifecycle.options?.storage !== undefined;
   }
 
-  /** The data directory of the embedded cluster, while it runs. */
+  /** The data directory of the embedded cluster, while it runs on disk. */
   get directory(): string | undefined {
-    if (this.#embedded.state.kind !== 'running') return undefined;
-    return getPlaceDirectory(this.storagePaths, this.isPersistent ? 'disk' : 'memory');
+    return this.#lifecycle.state === 'onDisk' ? this.storagePaths.dataDirectory : undefined;
   }
 
   /** The security configuration of the last start. */
@@ -169,21 +168,24 @@ export class LocalCluster implements vscode.Disposable {
     return this.#runStart('start', options);
   }
 
-  /** Saves and stops the embedded cluster, or detaches from the attached one. */
-  stop(): Promise<void> {
+  /** Stops the embedded cluster, or detaches from the attached one. */
+  async stop(): Promise<void> {
+    if (this.#lifecycle.state === 'temporary' && !(await confirmDiscard('stop', false))) return;
     this.#detach();
-    this.project.cancel('save');
-    return this.#lifecycle.run('stop');
+    this.project.cancel();
+    await this.#lifecycle.run('stop');
   }
 
-  /** Restarts with the data and the current settings. */
-  restart(): Promise<void> {
-    if (this.status.kind === 'running') this.project.cancel('save');
-    return this.#runStart('restart');
+  /** Restarts with the stored data and the current settings. */
+  async restart(): Promise<void> {
+    if (this.#lifecycle.state === 'temporary' && !(await confirmDiscard('restart', false))) return;
+    if (this.status.kind === 'running') this.project.cancel();
+    await this.#runStart('restart');
   }
 
-  /** Restarts with the data, and applies only the settings for security, persistence and the registry. */
+  /** Restarts with the stored data, and applies only the settings for security, persistence and the registry. */
   async restartOnSamePorts(): Promise<void> {
+    if (this.#lifecycle.state === 'temporary' && !(await confirmDiscard('restart', false))) return;
     if (this.status.kind === 'running')
       await this.#runStart('restart', { previous: this.#lifecycle.options });
   }
@@ -236,7 +238,7 @@ export class LocalCluster implements vscode.Disposable {
     this.#update({ reconnects: true });
   }
 
-  /** Saves and stops the embedded cluster, so that another window can start it with the same data. */
+  /** Stops the embedded cluster, so that another window can start it with the same data. */
   handOver(): Promise<void> {
     return this.#lifecycle.run('close');
   }
@@ -251,7 +253,7 @@ export class LocalCluster implements vscode.Disposable {
     }
   }
 
-  /** Saves and stops the cluster on deactivation. Resolves when the worker has ended. */
+  /** Stops the cluster on deactivation. Resolves when the worker has ended. */
   async close(): Promise<void> {
     this.#detach();
     await this.#lifecycle.run('close');
@@ -280,23 +282,23 @@ export class LocalCluster implements vscode.Disposable {
 
   #createHost(): LifecycleHost {
     return {
-      ...lifecyclePrompts,
+      chooseBrokerCount,
       readConfiguredPlace,
-      readConfiguredLimitBytes,
+      hasSelectedDisk,
       readConfiguredBrokerCount: () => this.project.readBrokerCount(),
       plan: (request) => this.#plan(request),
       launch: (options, start) => {
         const startup = { file: this.project.file, options, log: (line: string) => this.#log.warn(line) };
         return withStartupMarker(startup, () => this.#launch(options, start));
       },
-      attach: async (bootstrapServers, place) => {
-        if ((await this.#plan({ place })) === undefined) return;
+      attach: async (bootstrapServers) => {
+        if ((await this.#plan({ place: 'disk' })) === undefined) return;
         const owner = vscode.l10n.t('another window or process running Eddy');
         const schemaRegistry = await findRegistry(bootstrapServers, this.#attachClient);
         this.#attach({ bootstrapServers, owner, schemaRegistry, sharesData: true });
       },
       showPortConflict: (port, options) => this.#showPortConflict(port, options),
-      notify: (notice) => void notifyLifecycle(notice, this.#lifecycle, this.#log),
+      notify: (notice) => void notifyLifecycle(notice, this.isPersistent, this.#log),
       onDidChangeSavedData: () => this.#statusChanged.fire(),
     };
   }
@@ -318,8 +320,7 @@ export class LocalCluster implements vscode.Disposable {
     const elapsedMs = Math.round(performance.now() - startMs);
     this.#log.info(`cluster started in ${elapsedMs} ms at ${this.#embedded.bootstrapServers.join(',')}`);
     void this.#storageWarnings.notify();
-    if (result.isRestored) notifyRestored(this.#log);
-    await this.project.prepare(options, this.connection, result.isRestored === true);
+    await this.project.prepare(options, this.connection);
     void this.#offerOtherRegistryPort();
     void this.#afterConflict?.();
     this.#afterConflict = undefined;
@@ -386,8 +387,7 @@ export class LocalCluster implements vscode.Disposable {
     }
     if (status.kind !== this.#lastStatusKind) {
       void vscode.commands.executeCommand('setContext', 'eddy.cluster.state', status.kind);
-      if (status.kind === 'failed' && this.#lastStatusKind === 'running')
-        this.#lifecycle.reportCrash(status.reason);
+      if (status.kind === 'failed' && this.#lastStatusKind === 'running') this.#lifecycle.reportCrash(status);
       this.#lastStatusKind = status.kind;
     }
     this.#statusChanged.fire();

@@ -1,8 +1,7 @@
 /** Reads the `eddy.cluster.*` settings. */
 import * as vscode from 'vscode';
-import { getLimitMebibytes } from '../../base/kafka/messageLimit.ts';
-import type { DataPlace } from '../../services/clusters/embedded/savedDataStore.ts';
-import { type ClusterSettings, toServerOptions } from '../../services/clusters/embedded/serverOptions.ts';
+import type { DataPlace } from '../../services/clusters/embedded/lifecycleHost.ts';
+import type { ClusterSettings } from '../../services/clusters/embedded/serverOptions.ts';
 
 export const clusterSection = 'eddy.cluster';
 
@@ -19,17 +18,18 @@ export function readClusterSettings(): ClusterSettings {
     defaultReplicationFactor: section.get('defaultReplicationFactor', 3),
     memoryLimit: readExplicit(section, 'memoryLimit'),
     diskLimit: readExplicit(section, 'diskLimit'),
-    persistence: section.get('persistence', 'memory'),
+    persistence: section.get('persistence', 'workspace'),
     flush: section.get('flush', 'os'),
   };
 }
 
 export function readConfiguredPlace(): DataPlace {
-  return readClusterSettings().persistence === 'workspace' ? 'disk' : 'memory';
+  return readClusterSettings().persistence === 'none' ? 'none' : 'disk';
 }
 
-export function readConfiguredLimitBytes(): number {
-  return getLimitMebibytes(toServerOptions(readClusterSettings(), '')) * 2 ** 20;
+export function hasSelectedDisk(): boolean {
+  const values = vscode.workspace.getConfiguration(clusterSection).inspect('persistence');
+  return (values?.workspaceValue ?? values?.globalValue) === 'workspace';
 }
 
 /** Returns whether the cluster starts automatically. Always false in an untrusted workspace. */

@@ -8,5 +8,7 @@ export function startCommands(clusters: WindowClusters) {
     'eddy.cluster.start': () => withViewProgress(() => clusters.selectAndStartLocal()),
     'eddy.cluster.useOtherPorts': () =>
       withViewProgress(() => clusters.selectAndStartLocal({ usesOtherPorts: true })),
+    'eddy.cluster.startTemporary': () =>
+      withViewProgress(() => clusters.selectAndStartLocal({ place: 'none' })),
   } satisfies Handlers;
 }

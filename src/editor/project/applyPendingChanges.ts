@@ -3,7 +3,7 @@
 import * as vscode from 'vscode';
 import { formatLimitedList } from '../../base/text/formatLimitedList.ts';
 import { prefixClusterName } from '../../client/clusterName.ts';
-import { applyComparison } from '../../services/clusters/embedded/applyComparison.ts';
+import { applyComparison, discardsData } from '../../services/clusters/embedded/applyComparison.ts';
 import {
   compareClusterFile,
   type FileComparison,
@@ -33,7 +33,7 @@ export async function applyPendingChanges(local: LocalCluster, log: vscode.LogOu
     const owner = status.kind === 'attached' ? (status.services?.project?.name ?? status.owner) : undefined;
     if (comparison.changes.length === 0) showNoChanges(comparison);
     else {
-      if (!(await confirmChanges(comparison, local.isPersistent, owner))) return;
+      if (!(await confirmChanges(comparison, discardsData(local, comparison.restart), owner))) return;
       if (local.connection !== connection)
         throw new Error(vscode.l10n.t('The cluster stopped or restarted during the prompt. Try again.'));
       if (!(await withViewProgress(() => applyComparison(local, file, comparison, vscode.l10n)))) return;
@@ -89,27 +89,19 @@ async function offerSeeds(
 /** @param owner the project or process that runs the cluster, if it is attached */
 async function confirmChanges(
   comparison: FileComparison,
-  isPersistent: boolean,
+  losesData: boolean,
   owner: string | undefined,
 ): Promise<boolean> {
   const { restart } = comparison;
-  if (restart === 'brokers' && isPersistent)
-    throw new Error(
-      vscode.l10n.t(
-        'A cluster on disk cannot change its number of brokers. Undo that change, or stop the cluster and run Delete Stored Data.',
-      ),
-    );
   const paragraphs = [formatPendingChanges(comparison, vscode.l10n)];
-  if (restart === 'brokers')
-    paragraphs.push(vscode.l10n.t('The cluster restarts, and all its data is lost.'));
+  if (losesData) paragraphs.push(vscode.l10n.t('The cluster restarts, and all its data is lost.'));
   else if (restart !== undefined) paragraphs.push(vscode.l10n.t('The cluster restarts with its data.'));
   const question =
     owner === undefined
       ? vscode.l10n.t('Apply {0} to the embedded cluster?', clusterFilePath)
       : vscode.l10n.t('Apply {0} to the cluster of {1}?', clusterFilePath, owner);
   const detail = paragraphs.join('\n\n');
-  if (restart === 'brokers')
-    return await confirmDeletion(question, detail, vscode.l10n.t('Delete Data and Apply'));
+  if (losesData) return await confirmDeletion(question, detail, vscode.l10n.t('Delete Data and Apply'));
   if (hasDeletingChange(comparison))
     return await confirmDeletion(question, detail, vscode.l10n.t('Apply Anyway'));
   const apply = vscode.l10n.t('Apply');

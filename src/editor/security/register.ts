@@ -73,7 +73,7 @@ function createRestartPrompt(local: LocalCluster, keys: KeyStore): () => Promise
     if (isDeepStrictEqual(newSecurity?.listener, local.security.listener)) return;
     const restart = vscode.l10n.t('Restart');
     const message = vscode.l10n.t(
-      'The security settings take effect when the Kafka cluster restarts. Its topics and messages are kept.',
+      'The security settings take effect when the Kafka cluster restarts. Its stored data is kept.',
     );
     const choice = await showNotice('info', nameLocalCluster(message, local), restart);
     if (choice !== restart) return;

@@ -109,7 +109,7 @@ async function reset(
   const isAddressGiven = hasVariable && !(await isAddressInherited(process.env));
   const owner = isAddressGiven || cluster.owner === 'server' ? undefined : await readOwner(cluster, root);
   if (!allowsDeletion && owner !== undefined) requireOwnCluster(owner);
-  if (!allowsDeletion && !(await isInMemory(cluster, control)))
+  if (!allowsDeletion && !(await canResetFreely(cluster, control, root)))
     throw new Error(
       'Nothing was deleted, because the user started this cluster and it stores its data. If the user agrees to delete all its messages, repeat the call with allowDeletion: true.',
     );
@@ -132,15 +132,15 @@ function requireOwnCluster({ kind, folder }: ClusterOwner): void {
   );
 }
 
-/**
- * The editor's in-memory cluster is not temporary, because it survives a reload of the window. Its log
- * directories identify it.
- */
-async function isInMemory({ service }: ClusterHandle, control: EddyControl): Promise<boolean> {
+/** Returns true for a temporary cluster, and for the cluster that the project's own window runs. */
+async function canResetFreely(
+  { address }: EmbeddedCluster,
+  control: EddyControl,
+  root: string,
+): Promise<boolean> {
   const { origin } = await control.request({ type: 'status' }, 'status');
   if (origin?.isTemporary) return true;
-  const { values, errors } = await service.admin.describeLogDirs([]);
-  const [error] = errors.values();
-  if (values.size === 0 && error !== undefined) throw error;
-  return [...values].some(([nodeId, [directory]]) => directory?.path === `/memory/broker-${nodeId}`);
+  const editor = await findEditorCluster(root);
+  if (editor === undefined || editor.isAttached) return false;
+  return address.bootstrapServers.every((server) => editor.bootstrapServers.includes(server));
 }

@@ -6,7 +6,7 @@ import type { InitialTopic, ListenerSecurity, ServerOptions } from '../../cluste
 import { checkPartitionTotal } from './checkPartitionTotal.ts';
 import type { ClusterFile, ConfigValues } from './clusterFile.ts';
 
-type PassedOption = 'advertisedHost' | 'storage' | 'memoryFile' | 'naming' | 'fastRejoin' | 'processLookup';
+type PassedOption = 'advertisedHost' | 'storage' | 'naming' | 'fastRejoin' | 'processLookup';
 
 /** The flags, options or settings that the user has set. Undefined means that the user has not set one. */
 export interface ExplicitOptions extends Pick<ServerOptions, PassedOption> {

@@ -43,7 +43,7 @@ export function createClusterWorker(file: string): Worker {
 /** Receives the worker's notifications. */
 export interface ControlListener {
   /** Called once if the worker fails or exits, except after `terminate`. */
-  onExit(reason: string): void;
+  onExit(reason: string, isStorageError: boolean): void;
   /** Receives one line for the output channel. */
   onLog(message: string, loss: StorageLoss | undefined): void;
   onMemoryChange(memory: MemoryStatus): void;
@@ -102,21 +102,15 @@ export class ControlChannel {
     });
   }
 
-  /**
-   * Stops the cluster gracefully and terminates the thread. With `save`, an in-memory cluster is saved for
-   * the next start.
-   */
-  async stop(save = false): Promise<void> {
+  /** Stops the cluster gracefully and terminates the thread. It does not wait for a stalled worker. */
+  async stop(): Promise<void> {
     // If the worker has already exited, `onExit` has reported that.
-    const stopped = this.request({ type: 'stop', save }, 'done').then(
+    const stopped = this.request({ type: 'stop', cause: 'close' }, 'done').then(
       () => undefined,
       (error: unknown) => (error instanceof ControlError ? error.message : undefined),
     );
     const reason = await Promise.race([stopped, this.#waitForStalledStop()]);
-    if (reason !== undefined) {
-      const message = `The cluster did not stop cleanly, so recent data may not be saved: ${reason}`;
-      this.#listener.onLog(message, undefined);
-    }
+    if (reason !== undefined) this.#listener.onLog(`the cluster did not stop cleanly: ${reason}`, undefined);
     await this.terminate();
   }
 
@@ -151,7 +145,7 @@ export class ControlChannel {
     }
     if (event.type === 'failed') {
       if (pending === undefined) {
-        this.#handleExit(event.reason);
+        this.#handleExit(event.reason, event.code === 'STORAGE');
       }
       pending?.reject(new ControlError(event));
     } else {
@@ -159,9 +153,9 @@ export class ControlChannel {
     }
   }
 
-  #handleExit(reason: string): void {
+  #handleExit(reason: string, isStorageError = false): void {
     if (this.#close(reason)) {
-      this.#listener.onExit(reason);
+      this.#listener.onExit(reason, isStorageError);
     }
   }
 

@@ -4,7 +4,7 @@ import type { CommandEntry } from './entry.ts';
 export const internalCommands = {
   'eddy.cluster.attach': {},
   'eddy.cluster.useOtherPorts': {},
-  'eddy.cluster.keepOnDisk': {},
+  'eddy.cluster.startTemporary': {},
   'eddy.cluster.openPortSetting': {},
   'eddy.topic.reveal': {},
   'eddy.cluster.editLogin': { target: 'savedCluster' },

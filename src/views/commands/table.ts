@@ -24,7 +24,6 @@ const state = 'eddy.cluster.state';
 const connected = `(${state} =~ /^(running|attached)$/ || eddy.cluster.remote)`;
 const running = `${state} == running`;
 const embedded = `${running} && !eddy.cluster.remote`;
-const inMemory = 'eddy.cluster.runsInMemory';
 const canControl = 'eddy.cluster.canControl';
 const hasSaved = 'eddy.cluster.hasSaved';
 const usesTls = 'config.eddy.cluster.securityProtocol =~ /SSL$/';
@@ -91,12 +90,10 @@ export const commandTable = {
     palette: `${running} || ${state} == failed`,
     menus: [toolbarItem('explorer', '1_cluster@2', running), rowItem(/^cluster\.running/, '9_cluster@1'),
       rowItem('failure.cluster', 'inline@1')] },
-  'eddy.cluster.discardAndRestart': { title: 'Delete In-Memory Data and Restart…',
-    palette: `${embedded} && ${inMemory}`,
-    menus: [onlyIf(inMemory, submenuItem('eddy.cluster.data', '9_reset@2'))] },
-  'eddy.cluster.discardAndStop': { title: 'Delete In-Memory Data and Stop…', enablement: `${state} != stopped`,
-    palette: `${embedded} && ${inMemory}`,
-    menus: [onlyIf(inMemory, submenuItem('eddy.cluster.data', '9_reset@3'))] },
+  'eddy.cluster.discardAndRestart': { title: 'Delete Data and Restart…', palette: embedded,
+    menus: [submenuItem('eddy.cluster.data', '9_reset@2')] },
+  'eddy.cluster.discardAndStop': { title: 'Delete Data and Stop…', enablement: `${state} != stopped`,
+    palette: embedded, menus: [submenuItem('eddy.cluster.data', '9_reset@3')] },
   'eddy.cluster.menu': { title: 'Open Cluster Menu', icon: 'server', takesCluster: true },
   // Not in the title bar, because it passes the focused row, which may be a cluster that is not selected.
   'eddy.cluster.copyBootstrapServers': { title: 'Copy Bootstrap Servers', icon: 'copy', target: 'clusterId',

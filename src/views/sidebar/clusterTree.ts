@@ -38,7 +38,7 @@ import { pendingChangeNodes } from './pendingChangeItems.ts';
 import { type PublisherNames, topicPublisherNodes } from './publisherItems.ts';
 import { schemasNode, topicSubjectNodes, unavailablePortNode } from './schemaItems.ts';
 import { securityNodes } from './securityItems.ts';
-import { recoveryRows, stoppedClusterRows, unusedDataRows } from './stoppedClusterRows.ts';
+import { stoppedClusterRows, temporaryClusterRow, unusedDataRows } from './stoppedClusterRows.ts';
 import type { StreamsTopics } from './streamsTopics.ts';
 import { type NamingWarning, topicsNode } from './topicItems.ts';
 import type { TreeNode } from './tree.ts';
@@ -107,7 +107,8 @@ function embeddedTree(state: ExplorerState, l10n: FormattingLocalizer): readonly
     case 'starting':
       return [noticeNode('starting', { label: l10n.t('Starting the cluster…'), icon: 'loading~spin' })];
     case 'failed':
-      return [failedRow(status.reason, l10n), ...recoveryRows(status, l10n)];
+      if (status.isStorageError) return [failedRow(status.reason, l10n), temporaryClusterRow(l10n)];
+      return [failedRow(status.reason, l10n)];
     case 'gone':
       return [ownerStoppedRow(status.owner, l10n)];
     case 'running':
@@ -304,6 +305,7 @@ function clusterNode(
   const { cluster } = snapshot;
   const isEmbedded = status.kind === 'running';
   const label = isEmbedded ? l10n.t('Embedded cluster') : l10n.t('Attached cluster');
+  const isTemporary = isEmbedded && status.isTemporary === true;
   const attached = isEmbedded ? undefined : status;
   const project = attached?.services?.project;
   const isSecured = state.security.protocol !== 'PLAINTEXT';
@@ -313,6 +315,7 @@ function clusterNode(
   const description = joinLabels([
     project?.name,
     attached?.owner,
+    isTemporary ? l10n.t('lost on reload') : undefined,
     faultyBrokersText(faultyBrokerCount, l10n),
     services.schemaRegistry?.isUnavailable ? l10n.t('registry unavailable') : undefined,
     status.bootstrapServers[0],
@@ -325,6 +328,9 @@ function clusterNode(
       description,
       tooltip: [
         label,
+        ...(isTemporary
+          ? [l10n.t('A temporary cluster loses its data when it stops or the window reloads.')]
+          : []),
         ...(project ? [l10n.t('Run by the project {0}', project.folder)] : []),
         l10n.t('Bootstrap servers: {0}', status.bootstrapServers.join(',')),
         l10n.t('Cluster ID: {0}', cluster.clusterId),
@@ -338,7 +344,7 @@ function clusterNode(
     children: [
       ...limitNodes(services.memory, l10n),
       ...pendingChangeNodes(state.pendingChanges, l10n),
-      ...(attached?.sharesData ? [] : unusedDataRows(attached?.savedData ?? [], l10n)),
+      ...(attached?.sharesData ? [] : unusedDataRows(attached?.savedData, l10n)),
       ...clusterChildren(state, snapshot, services.nodes, l10n),
       ...(isEmbedded ? unusedClusterFileNodes(state.unusedClusterFile, l10n) : []),
       ...diskSizeNodes(memory, l10n),

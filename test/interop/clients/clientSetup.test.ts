@@ -116,7 +116,7 @@ const oneBroker = {
   defaultPartitions: 1,
   defaultReplicationFactor: 1,
   memoryLimit: 64,
-  persistence: 'memory',
+  persistence: 'none',
   flush: 'os',
 } as const;
 

@@ -76,7 +76,7 @@ export function playTranscript(source: string): string {
 /**
  * `cluster 3 [controller=1] [syncs=20s] [config=value]` starts a cluster with the first seed that elects the
  * requested controller. `syncs` sets the disk sync interval and enables power cuts. `limit-bytes` sets the
- * memory limit, and `min-producer-id` the lowest new producer ID.
+ * memory limit.
  */
 function startScenario({ words, options }: ScenarioCommand): Scenario {
   const nodes = Number(words[0]);
@@ -84,7 +84,6 @@ function startScenario({ words, options }: ScenarioCommand): Scenario {
   const syncs = options.get('syncs');
   const syncIntervalMs = syncs === undefined ? undefined : parseDuration(syncs);
   const memoryLimitBytes = Number(options.get('limit-bytes') ?? Number.POSITIVE_INFINITY);
-  const minProducerId = Number(options.get('min-producer-id') ?? 0);
   const controllerId = Number(options.get('controller') ?? 1);
   for (let seed = 1; seed <= maxSeeds; seed += 1) {
     const unclean = words.includes('unclean');
@@ -95,7 +94,6 @@ function startScenario({ words, options }: ScenarioCommand): Scenario {
       unclean,
       syncIntervalMs,
       memoryLimitBytes,
-      minProducerId,
     });
     cluster.waitFor('the cluster is ready', () => cluster.cluster.isReady);
     if (cluster.controllerId === controllerId)

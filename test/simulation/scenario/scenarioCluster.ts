@@ -38,7 +38,6 @@ export interface ScenarioClusterOptions {
   /** The disk sync interval for scenarios with power cuts. If undefined, disks never lose data. */
   readonly syncIntervalMs: number | undefined;
   readonly memoryLimitBytes?: number;
-  readonly minProducerId?: number;
 }
 
 export class ScenarioCluster {
@@ -73,7 +72,6 @@ export class ScenarioCluster {
       endpoints: Array.from({ length: nodes }, (_, index) => ({ host: '127.0.0.1', port: 9092 + index })),
       configs: new BrokerConfigs({ 'offsets.topic.num.partitions': '1', ...configs }),
       now: startMs,
-      minProducerId: options.minProducerId,
       memoryLimitBytes,
       random: seededRandom(seed),
       network: this.network,

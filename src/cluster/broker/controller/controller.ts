@@ -35,7 +35,6 @@ export interface ControllerState {
   /** The offset that the next record will have in the metadata log. */
   readonly nextOffset: number;
   readonly createTopicPolicy: CreateTopicPolicy;
-  readonly minProducerId?: number | undefined;
   readonly scramHashes?: ScramHashes | undefined;
   random(): number;
   newUuid(): string;
@@ -78,7 +77,6 @@ export class Controller {
         return quorum.logEndOffset;
       },
       createTopicPolicy: options.createTopicPolicy,
-      minProducerId: options.minProducerId,
       scramHashes: options.scramHashes,
       random: options.random,
       newUuid: options.newUuid,

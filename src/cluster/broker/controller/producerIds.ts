@@ -21,7 +21,7 @@ export function allocateProducerIds(
   });
   if (broker === undefined) return errorResult(errorCodes.BROKER_ID_NOT_REGISTERED);
   if (broker.epoch !== brokerEpoch) return errorResult(errorCodes.STALE_BROKER_EPOCH);
-  const first = Math.max(state.image.nextProducerId, state.minProducerId ?? 0);
+  const first = state.image.nextProducerId;
   const value = { brokerId, brokerEpoch, nextProducerId: first + blockSize };
   return {
     records: [{ type: 'ProducerIds', value }],

@@ -3,7 +3,6 @@
  * shut down cleanly. Records are not copied in memory. Indexes are omitted, because recovery rebuilds them.
  */
 import type { Disk } from '../disk.ts';
-import { isInternalTopic } from '../internalTopics.ts';
 import type { Log } from '../log/log.ts';
 import type { LogFiles } from '../log/logFiles.ts';
 import {
@@ -21,9 +20,6 @@ import type { Storage } from './storage.ts';
 export interface ExportedLog {
   /** The name of the log's directory. */
   readonly directory: string;
-  readonly topic: string;
-  /** True for the metadata log and the internal topics, which the cluster needs. */
-  readonly isInternal: boolean;
   readonly log: Log;
 }
 
@@ -47,9 +43,7 @@ export function exportDisk(
   if (disk.quorumState !== undefined) directory.saveQuorumState(disk.quorumState);
   for (const snapshot of disk.metadataSnapshots.all) directory.snapshotAdded(snapshot);
   writeCheckpoints(disk.metadataLog, directory.metadataLog(undefined));
-  const logs = [
-    { directory: metadataDirectory, topic: '__cluster_metadata', isInternal: true, log: disk.metadataLog },
-  ];
+  const logs = [{ directory: metadataDirectory, log: disk.metadataLog }];
   // Skip empty partitions, because there can be thousands of them. They are recreated on first use.
   const nonEmpty = [...disk.partitions].filter(({ log }) => log.logEndOffset > 0);
   directory.saveLogStarts(
@@ -58,11 +52,11 @@ export function exportDisk(
       .map(({ topic, partition, log }) => ({ topic, partition, offset: log.logStartOffset })),
   );
   for (const stored of nonEmpty) {
-    const { topic, log, ownRanges } = stored;
+    const { log, ownRanges } = stored;
     const files = directory.createPartition(stored);
     writeCheckpoints(log, files);
     if (ownRanges !== undefined) files.replaceOwnRanges(ownRanges.encode());
-    logs.push({ directory: directoryName(stored), topic, isInternal: isInternalTopic(topic), log });
+    logs.push({ directory: directoryName(stored), log });
   }
   directory.saveHighWatermarks(
     nonEmpty.map(({ topic, partition, highWatermark }) => ({ topic, partition, offset: highWatermark })),

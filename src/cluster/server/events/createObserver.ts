@@ -7,7 +7,6 @@ import { describeRemoval } from '../../diagnosis/describeRemoval.ts';
 import type { ClusterMonitor } from '../monitor/clusterMonitor.ts';
 import type { OwnMessages } from '../ownMessages.ts';
 import type { ServerHost } from '../serverHost.ts';
-import { isUserDeletion } from '../storage/isUserDeletion.ts';
 import { ClusterEventLog, formatStraysMessage } from './clusterEventLog.ts';
 
 /** Retention applies to each partition, and to a busy topic at every check. */
@@ -35,19 +34,16 @@ export function createEventLog(
 export function createObserver(
   server: { readonly monitor: ClusterMonitor; readonly ownMessages: OwnMessages },
   eventLog: ClusterEventLog,
-  host: Pick<ServerHost, 'log' | 'onUserDeletion' | 'onGroupChange' | 'hasSeedFiles'>,
+  host: Pick<ServerHost, 'log' | 'hasSeedFiles'>,
 ): ClusterObserver {
   const expiryLoggedAt = new BoundedMap<string, number>(maxExpiredTopics);
   return {
     requestReceived: (request) => {
       const onResponse = server.monitor.onRequest(request);
       const onMemberResponse = server.monitor.groups.consumers.onRequest(request);
-      const isDeletion = isUserDeletion(request);
-      if (isDeletion) host.onUserDeletion?.();
       return (response) => {
         onMemberResponse?.(response);
         onResponse?.(response);
-        if (isDeletion) host.onUserDeletion?.();
       };
     },
     requestUnsupported: (connection, header, api) => server.monitor.onUnsupported(connection, header, api),
@@ -61,10 +57,7 @@ export function createObserver(
     },
     replicaRoleChanged: (nodeId, topicId, partition) =>
       server.ownMessages.copyToReplica(nodeId, topicId, partition),
-    offsetChanged: (change) => {
-      server.monitor.onOffsetChanged(change);
-      host.onGroupChange?.(change);
-    },
+    offsetChanged: (change) => server.monitor.onOffsetChanged(change),
     messagesExpired: (topic, cause) => {
       if (isInternalTopic(topic)) return;
       if (Date.now() - (expiryLoggedAt.get(topic) ?? 0) < expiryLogIntervalMs) return;
@@ -75,7 +68,6 @@ export function createObserver(
     groupEvent: (event) => {
       server.monitor.onGroupEvent(event);
       eventLog.recordGroupEvent(event);
-      host.onGroupChange?.(event);
     },
     groupLoaded: (group) => server.monitor.groups.consumers.onGroupLoaded(group),
     clientHeld: (event) => eventLog.recordClientHeld(event),

@@ -6,7 +6,6 @@ import { errorCodes } from '../../../formats/protocol/errors.ts';
 import { isControlQuery } from '../../../formats/protocol/messages/eddyControl.ts';
 import type { EddyControlRequest, EddyControlResponse } from '../../broker/handlers/eddyControl.ts';
 import type { ClusterRequest } from '../control.ts';
-import { isRecentRecovery } from '../crashRecovery.ts';
 import { PortUnavailableError } from '../network/portUnavailableError.ts';
 import type { KafkaServer } from '../server.ts';
 import type { ServerHost } from '../serverHost.ts';
@@ -19,7 +18,7 @@ import { parseClusterRequest } from './parseClusterRequest.ts';
  */
 export async function serveControlRequest(
   server: KafkaServer,
-  host: Pick<ServerHost, 'applyChange' | 'log' | 'origin' | 'crashRecovery'>,
+  host: Pick<ServerHost, 'applyChange' | 'log' | 'origin'>,
   encoded: EddyControlRequest,
   receiverId: number,
 ): Promise<EddyControlResponse> {
@@ -30,9 +29,7 @@ export async function serveControlRequest(
     if (stopsNode(request, receiverId)) return rejectOwnStop(server, receiverId);
     const change = isControlQuery(request.type) ? undefined : host.applyChange?.(request);
     const response = await (change ?? handleClusterRequest(server, request));
-    let result = response.type === 'status' ? { ...response, origin: host.origin } : response;
-    if (result.type === 'diagnosis' && isRecentRecovery(host.crashRecovery))
-      result = { ...result, report: { ...result.report, hasRecentCrash: true } };
+    const result = response.type === 'status' ? { ...response, origin: host.origin } : response;
     return { errorCode: errorCodes.NONE, errorMessage: null, result: Buffer.from(JSON.stringify(result)) };
   } catch (error) {
     if (error instanceof RangeError || error instanceof PortUnavailableError)

@@ -1,13 +1,9 @@
 /**
- * Reads and writes the memory file, which stores the disks of an in-memory cluster. The file has the segments
- * first and a table of contents at the end, like a ZIP archive, so an incomplete file is always detected.
- *
- * The file is written while the editor waits to exit, so time is limited. The newest messages are written
- * first. If time or disk space runs out, the remaining messages are not saved, and the file only stores their
- * number.
+ * Reads and writes the memory file, which is the format of snapshots. The file has the brokers' files first
+ * and a table of contents at the end, like a ZIP archive, so an incomplete file is always detected.
  */
 import { createHash } from 'node:crypto';
-import { closeSync, existsSync, fstatSync, fsyncSync, ftruncateSync, openSync, writeSync } from 'node:fs';
+import { closeSync, fstatSync, fsyncSync, openSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { renameSync, rmSync } from '../../../base/files/retryingFs.ts';
@@ -16,25 +12,16 @@ import { temporaryPath } from '../../../base/storedData/memoryFilePaths.ts';
 import { crc32c } from '../../../formats/protocol/crc32c.ts';
 import { FileSegment } from '../../broker/log/fileSegment.ts';
 import { type LogSegment, segmentParts } from '../../broker/log/segment.ts';
-import { type ExportedDisk, type ExportedLog, segmentPath } from '../../broker/storage/exportDisk.ts';
+import { type ExportedDisk, segmentPath } from '../../broker/storage/exportDisk.ts';
 import { fileParts, type StoredFile, type StoredFiles } from '../../broker/storage/storage.ts';
 import { requireRoomForCopy } from './diskSpace.ts';
 import { readFully } from './readFileRange.ts';
 
-/** The time and space available for writing. */
-export interface WriteBudget {
-  /** Called between writes. Once it returns true, no more messages are written. */
-  isOutOfTime(): boolean;
-  readonly bytes: number;
-  /** If true, there is time to compute a checksum for every file. */
-  readonly hasChecksums?: boolean;
-}
-
 export interface MemoryFileContents {
   readonly nodes: ReadonlyMap<number, StoredFiles>;
   /**
-   * The number of messages that were not saved, by topic. These are always the oldest messages of a
-   * partition.
+   * The number of messages that version 0.15 or earlier had no time or space to save, by topic. These are
+   * always the oldest messages of a partition.
    */
   readonly missing: ReadonlyMap<string, number>;
 }
@@ -57,11 +44,8 @@ interface FileTableEntry {
 /** A log segment, and the nodes whose replicas have the same bytes. */
 interface SharedSegment {
   readonly path: string;
-  readonly exported: ExportedLog;
   readonly segment: LogSegment;
   readonly nodes: number[];
-  /** The sort key. Segments with a higher value are written first. */
-  readonly newestTime: number;
 }
 
 /**
@@ -70,81 +54,26 @@ interface SharedSegment {
  */
 const magic = Buffer.from('eddy-memory-1\n');
 const footerBytes = 8 + magic.length;
-const unlimited: WriteBudget = { isOutOfTime: () => false, bytes: Number.POSITIVE_INFINITY };
 
 /**
  * Writes all messages, with checksums, and then replaces the file at `path`. After an error, that file is
  * unchanged.
  */
 export function saveCompleteFile(path: string, nodes: ReadonlyMap<number, ExportedDisk>): void {
-  const sizeBytes = listSegmentsNewestFirst(nodes).reduce((sum, { segment }) => sum + segment.sizeBytes, 0);
+  const segments = listSharedSegments(nodes);
+  const sizeBytes = segments.reduce((sum, { segment }) => sum + segment.sizeBytes, 0);
   requireRoomForCopy(dirname(path), sizeBytes);
-  writeMemoryFile(temporaryPath(path), nodes, { ...unlimited, hasChecksums: true });
   try {
-    flushFile(temporaryPath(path));
+    const file = retryWhileBusySync(() => openSync(temporaryPath(path), 'w'));
+    try {
+      writeAll(file, nodes, segments);
+      fsyncSync(file);
+    } finally {
+      closeSync(file);
+    }
     renameSync(temporaryPath(path), path);
   } finally {
-    // The caller still has the data, so this file is not its only copy.
     rmSync(temporaryPath(path), { force: true });
-  }
-}
-
-/**
- * Deletes the file if writing fails. The caller passes a temporary path, and renames the file afterwards.
- * @returns true if all messages fitted into the budget
- */
-export function writeMemoryFile(
-  path: string,
-  nodes: ReadonlyMap<number, ExportedDisk>,
-  budget: WriteBudget,
-): boolean {
-  const file = retryWhileBusySync(() => openSync(path, 'w'));
-  try {
-    const { sizeBytes, isComplete } = writeAll(nodes, budget, (bytes, position) =>
-      writeFully(file, bytes, position),
-    );
-    // If the deadline interrupted an entry, its partial data may extend past the footer. Remove that data.
-    ftruncateSync(file, sizeBytes);
-    return isComplete;
-  } catch (error) {
-    rmSync(path, { force: true });
-    throw error;
-  } finally {
-    closeSync(file);
-  }
-}
-
-/**
- * Returns the contents of a complete file, without copying the messages. A log in memory never overwrites
- * its buffers, so the parts stay valid while the brokers continue.
- */
-export function encodeMemoryFile(nodes: ReadonlyMap<number, ExportedDisk>): readonly Buffer[] {
-  const parts: Buffer[] = [];
-  writeAll(nodes, unlimited, (bytes) => {
-    parts.push(bytes);
-    return bytes.length;
-  });
-  return parts;
-}
-
-/** Waits until the file survives a power failure. */
-export function flushFile(path: string): void {
-  const file = retryWhileBusySync(() => openSync(path, 'r+'));
-  try {
-    fsyncSync(file);
-  } finally {
-    closeSync(file);
-  }
-}
-
-/** Returns true if the file exists, and its table of contents reports no missing message. */
-export function hasAllMessages(path: string): boolean {
-  if (!existsSync(path)) return false;
-  const file = retryWhileBusySync(() => openSync(path, 'r'));
-  try {
-    return readTable(file)?.missing.every(([, messageCount]) => messageCount === 0) === true;
-  } finally {
-    closeSync(file);
   }
 }
 
@@ -207,97 +136,59 @@ function readTable(file: number): FileTable | undefined {
 }
 
 function writeAll(
+  file: number,
   nodes: ReadonlyMap<number, ExportedDisk>,
-  budget: WriteBudget,
-  write: (bytes: Buffer, position: number) => number,
-): { readonly sizeBytes: number; readonly isComplete: boolean } {
+  segments: readonly SharedSegment[],
+): void {
   const now = Date.now();
   const entries: FileTableEntry[] = [];
   let position = 0;
-  /**
-   * Writes one entry. Returns false if the deadline passes first. The next entry then overwrites the partial
-   * data.
-   */
   const writeEntry = (
     entry: Pick<FileTableEntry, 'nodes' | 'path' | 'modified'>,
     parts: Iterable<Buffer>,
-    isOutOfTime?: () => boolean,
-  ): boolean => {
+  ): void => {
     let size = 0;
-    const hash = budget.hasChecksums ? createHash('sha256') : undefined;
+    const hash = createHash('sha256');
     for (const part of parts) {
-      if (isOutOfTime?.()) return false;
-      size += write(part, position + size);
-      hash?.update(part);
+      size += writeFully(file, part, position + size);
+      hash.update(part);
     }
-    entries.push({ ...entry, position, size, ...(hash && { sha256: hash.digest('base64') }) });
+    entries.push({ ...entry, position, size, sha256: hash.digest('base64') });
     position += size;
-    return true;
   };
-  for (const [node, { smallFiles }] of nodes)
+  for (const [node, { smallFiles, logs }] of nodes) {
     for (const [path, bytes] of smallFiles) writeEntry({ nodes: [node], path, modified: now }, [bytes]);
-  const skippedSegments: SharedSegment[] = [];
-  for (const sharedSegment of listSegmentsNewestFirst(nodes)) {
-    const { exported, segment, path } = sharedSegment;
-    const parts = segmentParts(segment);
-    const entry = { nodes: sharedSegment.nodes, path, modified: segment.lastModifiedMs };
-    if (exported.isInternal) writeEntry(entry, parts);
-    // After one segment is skipped, skip all older ones, so that no log has a gap.
-    else if (skippedSegments.length > 0 || position + segment.sizeBytes > budget.bytes)
-      skippedSegments.push(sharedSegment);
-    else if (!writeEntry(entry, parts, budget.isOutOfTime)) skippedSegments.push(sharedSegment);
+    // An empty segment preserves the end offset of a log that has no segment.
+    for (const exported of logs.filter(({ log }) => log.segments.length === 0))
+      writeEntry(
+        { nodes: [node], path: segmentPath(exported, exported.log.logEndOffset), modified: now },
+        [],
+      );
   }
-  for (const [node, path] of emptySegmentPaths(nodes, entries))
-    writeEntry({ nodes: [node], path, modified: now }, []);
-  const missing = [...countMissingMessages(skippedSegments, entries)];
-  const table = Buffer.from(JSON.stringify({ missing, entries } satisfies FileTable));
+  for (const { nodes: nodeIds, path, segment } of segments)
+    writeEntry({ nodes: nodeIds, path, modified: segment.lastModifiedMs }, segmentParts(segment));
+  const table = Buffer.from(JSON.stringify({ missing: [], entries } satisfies FileTable));
   const footer = Buffer.alloc(8);
   footer.writeUInt32BE(table.length, 0);
   footer.writeUInt32BE(crc32c(table), 4);
-  for (const part of [table, footer, magic]) position += write(part, position);
-  return { sizeBytes: position, isComplete: missing.every(([, messageCount]) => messageCount === 0) };
+  for (const part of [table, footer, magic]) position += writeFully(file, part, position);
 }
 
-/**
- * If none of a log's segments were saved, yields an empty segment for that log. The empty segment preserves
- * the log's end offset.
- */
-function* emptySegmentPaths(
-  nodes: ReadonlyMap<number, ExportedDisk>,
-  entries: readonly FileTableEntry[],
-): Generator<readonly [node: number, path: string]> {
-  const writtenPaths = new Set(
-    entries.flatMap(({ nodes: ownerIds, path }) => ownerIds.map((node) => `${node}/${path}`)),
-  );
-  for (const [node, { logs }] of nodes) {
-    for (const exported of logs) {
-      const last = exported.log.segments.at(-1);
-      if (last === undefined || !writtenPaths.has(`${node}/${segmentPath(exported, last.baseOffset)}`))
-        yield [node, segmentPath(exported, exported.log.logEndOffset)];
-    }
-  }
-}
-
-/** Returns the distinct segments, internal topics first and then from newest to oldest. */
-function listSegmentsNewestFirst(nodes: ReadonlyMap<number, ExportedDisk>): readonly SharedSegment[] {
+function listSharedSegments(nodes: ReadonlyMap<number, ExportedDisk>): readonly SharedSegment[] {
   const byPath = new Map<string, SharedSegment[]>();
   for (const [node, { logs }] of nodes) {
     for (const exported of logs) {
-      let newestTime = exported.isInternal ? Number.POSITIVE_INFINITY : Number.MAX_VALUE;
-      for (const segment of exported.log.segments.toReversed()) {
+      for (const segment of exported.log.segments) {
         const path = segmentPath(exported, segment.baseOffset);
-        if (!exported.isInternal) newestTime = Math.min(newestTime, segment.largestTimestamp);
         const candidates = byPath.get(path) ?? [];
         const match = candidates.find((candidate) => haveSameBytes(candidate.segment, segment));
-        if (match === undefined) candidates.push({ path, exported, segment, nodes: [node], newestTime });
+        if (match === undefined) candidates.push({ path, segment, nodes: [node] });
         else match.nodes.push(node);
         byPath.set(path, candidates);
       }
     }
   }
-  return [...byPath.values()]
-    .flat()
-    .sort((a, b) => (a.newestTime < b.newestTime ? 1 : a.newestTime > b.newestTime ? -1 : 0));
+  return [...byPath.values()].flat();
 }
 
 function haveSameBytes(segment: LogSegment, other: LogSegment): boolean {
@@ -317,22 +208,6 @@ function areSameMemory(parts: readonly Buffer[], otherParts: readonly Buffer[]):
       );
     })
   );
-}
-
-/** Counts the messages that were not saved for any replica, by topic. */
-function countMissingMessages(
-  skippedSegments: readonly SharedSegment[],
-  entries: readonly FileTableEntry[],
-): ReadonlyMap<string, number> {
-  const seenPaths = new Set(entries.map(({ path }) => path));
-  const counts = new Map<string, number>();
-  for (const { path, exported, segment } of skippedSegments) {
-    if (seenPaths.has(path)) continue;
-    seenPaths.add(path);
-    const count = segment.nextOffset - Math.max(segment.baseOffset, exported.log.logStartOffset);
-    counts.set(exported.topic, (counts.get(exported.topic) ?? 0) + count);
-  }
-  return counts;
 }
 
 function computeSha256(file: StoredFile): string {

@@ -136,6 +136,11 @@ export class Persistence {
     }
   }
 
+  /** Releases the lock before the brokers have started. A failed first start then leaves no cluster behind. */
+  abandon(): Promise<void> {
+    return this.#lock.release();
+  }
+
   #releaseResponses(position: number): void {
     const firstPending = this.#heldResponses.findIndex((response) => response.position > position);
     const readyResponses = this.#heldResponses.splice(

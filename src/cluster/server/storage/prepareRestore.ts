@@ -4,7 +4,7 @@
  */
 import type { ServerOptions } from '../control.ts';
 import type { KafkaServer } from '../server.ts';
-import type { InitialDisks } from './memoryFileStore.ts';
+import type { InitialDisks } from './recoverMemoryFile.ts';
 import { readSnapshot, type SnapshotTarget, streamSnapshot } from './snapshotFile.ts';
 import { stageRestore } from './stagedRestore.ts';
 

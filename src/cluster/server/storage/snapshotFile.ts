@@ -8,18 +8,17 @@ import { dirname } from 'node:path';
 import { errorCode, errorMessage } from '../../../base/errors.ts';
 import { retryWhileBusySync } from '../../../base/files/retryWhileBusy.ts';
 import type { Cluster } from '../../broker/cluster.ts';
+import { randomUuid } from '../../broker/randomUuid.ts';
+import { type ExportedDisk, exportDisk } from '../../broker/storage/exportDisk.ts';
 import { metadataDirectory } from '../../broker/storage/nodeDirectory.ts';
 import { metaPropertiesName } from '../../broker/storage/nodeFiles.ts';
 import type { StoredFiles } from '../../broker/storage/storage.ts';
 import type { StorageLoss } from '../control.ts';
 import { listMemoryFile, type MemoryFileContents, readMemoryFile, saveCompleteFile } from './memoryFile.ts';
-import {
-  type ExportedCluster,
-  exportCluster,
-  type InitialDisks,
-  recoverMemoryFile,
-} from './memoryFileStore.ts';
+import { type InitialDisks, recoverMemoryFile } from './recoverMemoryFile.ts';
 import { requireWithinLimit } from './requireWithinLimit.ts';
+
+export type ExportedCluster = ReadonlyMap<number, ExportedDisk>;
 
 /** The cluster that a snapshot must fit. */
 export interface SnapshotTarget {
@@ -46,6 +45,19 @@ export function exportRunningCluster(cluster: Cluster): ExportedCluster {
     if (broker !== undefined && broker.brokerEpoch !== -1) brokerEpochs.set(nodeId, broker.brokerEpoch);
   }
   return exportCluster(cluster, brokerEpochs);
+}
+
+/** @param brokerEpochs the epochs of the brokers that are still running, by node ID */
+export function exportCluster(
+  cluster: Pick<Cluster, 'clusterId' | 'nodeIds' | 'disk'>,
+  brokerEpochs?: ReadonlyMap<number, number>,
+): ExportedCluster {
+  const { clusterId, nodeIds } = cluster;
+  const exportNode = (nodeId: number): ExportedDisk => {
+    const properties = { clusterId, nodeId, directoryId: randomUuid(Math.random) };
+    return exportDisk(cluster.disk(nodeId), properties, nodeIds, brokerEpochs?.get(nodeId));
+  };
+  return new Map(nodeIds.map((nodeId) => [nodeId, exportNode(nodeId)]));
 }
 
 /**
@@ -101,7 +113,7 @@ export async function streamSnapshot(
   }
 }
 
-function selectMetadata(files: StoredFiles): StoredFiles {
+export function selectMetadata(files: StoredFiles): StoredFiles {
   return new Map(
     [...files].filter(([name]) => name === metaPropertiesName || name.startsWith(`${metadataDirectory}/`)),
   );

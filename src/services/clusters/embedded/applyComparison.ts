@@ -10,9 +10,18 @@ export interface RestartableCluster extends ComparedCluster {
     startWith(file: LoadedClusterFile | undefined, restart: () => Promise<void>): Promise<void>;
     markApplied(file: LoadedClusterFile | undefined): Promise<void>;
   };
+  readonly isPersistent: boolean;
   restart(): Promise<void>;
   restartOnSamePorts(): Promise<void>;
   discardAndRestart(): Promise<void>;
+}
+
+/** Returns true if the cluster's data does not survive this restart. */
+export function discardsData(
+  { isPersistent }: RestartableCluster,
+  restart: FileComparison['restart'],
+): boolean {
+  return restart === 'brokers' || (restart !== undefined && !isPersistent);
 }
 
 /**
@@ -29,10 +38,10 @@ export async function applyComparison(
   if (restart !== undefined) {
     const { connection: previousConnection } = local;
     await local.project.startWith(file, () => {
-      if (restart === 'brokers') return local.discardAndRestart();
+      if (discardsData(local, restart)) return local.discardAndRestart();
       return restart === 'ports' ? local.restart() : local.restartOnSamePorts();
     });
-    // The data could not be saved, and the user has cancelled the restart.
+    // The user has cancelled the restart.
     if (local.connection === previousConnection) return false;
     // The restart can add the registry or the authorizer, and so allow more changes.
     remaining = omitUnconfirmed((await compareClusterFile(local, file, l10n))?.plan ?? plan, plan);

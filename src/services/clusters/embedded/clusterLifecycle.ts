@@ -3,10 +3,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { TaskQueue } from '../../../base/async/taskQueue.ts';
 import { errorMessage } from '../../../base/errors.ts';
 import type { ServerOptions } from '../../../cluster/server/control.ts';
-import type { ClusterDataPaths } from './dataPaths.ts';
-import type { EmbeddedCluster, StartResult } from './embeddedCluster.ts';
+import { type ClusterDataPaths, listDataDirectories } from './dataPaths.ts';
+import type { ClusterFailure, EmbeddedCluster, StartResult } from './embeddedCluster.ts';
 import { isLockedByOtherProcess, requestHandOver } from './handOver.ts';
-import type { LifecycleHost, PlanRequest } from './lifecycleHost.ts';
+import type { DataPlace, LifecycleHost, PlanRequest } from './lifecycleHost.ts';
 import {
   type LifecycleCommand,
   type LifecycleState,
@@ -14,14 +14,7 @@ import {
   lifecycleTable,
 } from './lifecycleTable.ts';
 import type { RunTracker } from './runTracker.ts';
-import {
-  type DataPlace,
-  dataPlaces,
-  getDataPlace,
-  getPlaceDirectory,
-  type SavedData,
-  SavedDataStore,
-} from './savedDataStore.ts';
+import { type SavedData, SavedDataStore } from './savedDataStore.ts';
 import { withFallbackPorts } from './serverOptions.ts';
 
 export interface LaunchOptions {
@@ -29,12 +22,15 @@ export interface LaunchOptions {
   readonly previous?: ServerOptions | undefined;
   readonly usesOtherPorts?: boolean;
   readonly restoresStrays?: boolean;
+  /** Overrides the configured place. */
+  readonly place?: DataPlace;
 }
 
 interface Launch extends LaunchOptions {
   /** Aborted when the window closes. */
   readonly signal: AbortSignal;
   readonly isRestart: boolean;
+  readonly place: DataPlace;
   /** The user's choice for the data of the running cluster, if the number of brokers has changed. */
   brokerChoice?: 'keep' | 'delete' | undefined;
 }
@@ -48,22 +44,19 @@ export class ClusterLifecycle {
   #queue = new TaskQueue();
   #commands = new AbortController();
   #options: ServerOptions | undefined;
-  #savedData: readonly SavedData[] = [];
-  #hasLostChanges = false;
-  #isPreviousRunUnchecked: boolean;
+  #savedData: SavedData | undefined;
 
   constructor(embedded: EmbeddedCluster, paths: ClusterDataPaths, tracker: RunTracker, host: LifecycleHost) {
     this.#embedded = embedded;
     this.#paths = paths;
     this.#tracker = tracker;
     this.#host = host;
-    this.#isPreviousRunUnchecked = tracker.isMarkedRunning;
     this.#store = new SavedDataStore(paths, (conversion) => embedded.convertData(conversion));
   }
 
   get state(): LifecycleState {
     const { kind } = this.#embedded.state;
-    if (kind === 'running') return this.#options?.storage === undefined ? 'inMemory' : 'onDisk';
+    if (kind === 'running') return this.#options?.storage === undefined ? 'temporary' : 'onDisk';
     return kind === 'failed' ? 'failed' : 'stopped';
   }
 
@@ -73,27 +66,14 @@ export class ClusterLifecycle {
   }
 
   /** The saved data after the last step. */
-  get savedData(): readonly SavedData[] {
+  get savedData(): SavedData | undefined {
     return this.#savedData;
   }
 
-  /** True after a cluster in memory has crashed, until it runs again or its data is deleted. */
-  get hasLostChanges(): boolean {
-    return this.#hasLostChanges;
-  }
-
-  /** Like `hasLostChanges`, but also true until `open` has found how the previous run ended. */
-  get mayHaveLostChanges(): boolean {
-    return this.#hasLostChanges || this.#isPreviousRunUnchecked;
-  }
-
   /** Call this when the running cluster has ended unexpectedly. */
-  reportCrash(reason: string): void {
-    this.#hasLostChanges = this.#options?.storage === undefined;
-    if (this.#hasLostChanges) void this.#tracker.markCrashed();
+  reportCrash(failure: ClusterFailure): void {
     void this.#tracker.markEnded();
-    // The cluster may have been saved since the start.
-    void this.#refreshSavedData().then(() => this.#host.notify({ kind: 'crashed', reason }));
+    this.#host.notify({ ...failure, kind: 'crashed' });
   }
 
   /** Reads the saved data, and resumes the previous window's cluster. Call this before any command. */
@@ -101,11 +81,7 @@ export class ClusterLifecycle {
     return this.#enqueue(async (signal) => {
       await this.#refreshSavedData();
       const previous = await this.#tracker.findPrevious();
-      this.#isPreviousRunUnchecked = false;
-      this.#hasLostChanges = previous.kind === 'lost';
-      this.#host.onDidChangeSavedData();
-      if (previous.kind === 'lost') this.#host.notify({ kind: 'notSaved' });
-      if (previous.kind === 'fresh') await this.#runCommand('start', { previous: previous.options }, signal);
+      if (previous !== undefined) await this.#runCommand('start', { previous }, signal);
     });
   }
 
@@ -128,17 +104,18 @@ export class ClusterLifecycle {
   }
 
   async #runCommand(command: LifecycleCommand, options: LaunchOptions, signal: AbortSignal): Promise<void> {
-    const launch = { ...options, signal, isRestart: this.#embedded.state.kind === 'running' };
+    // Otherwise, the stored data would appear in a cluster that must be empty.
+    const staysTemporary = command === 'discardAndRestart' && this.state === 'temporary';
+    const place = staysTemporary ? 'none' : (options.place ?? this.#host.readConfiguredPlace());
+    const launch = { ...options, place, signal, isRestart: this.#embedded.state.kind === 'running' };
     const steps = lifecycleTable[command][this.state];
     // Another window may have changed the data while this one was attached to its cluster.
     if (steps.length === 0) await this.#refreshSavedData();
-    const restartsWithData = steps.includes('save') && steps.includes('launch');
+    const restartsWithData = command === 'restart' && this.state === 'onDisk' && place === 'disk';
     if (restartsWithData && !(await this.#confirmBrokerCount(launch))) return;
     for (const step of steps) {
       if (signal.aborted) return;
       await this.#runStep(step, launch).finally(() => this.#refreshSavedData());
-      // Either the last step has started the cluster, or the user has cancelled its stop.
-      if (this.#embedded.state.kind === 'running') return;
     }
   }
 
@@ -154,7 +131,7 @@ export class ClusterLifecycle {
   }
 
   async #refreshSavedData(): Promise<void> {
-    this.#savedData = await this.#store.list();
+    this.#savedData = await this.#store.describe();
     this.#host.onDidChangeSavedData();
   }
 
@@ -162,102 +139,46 @@ export class ClusterLifecycle {
     switch (step) {
       case 'launch':
         return await this.#launch(launch).catch((error: unknown) => {
-          if (!launch.signal.aborted) this.#host.notify({ kind: 'startFailed', reason: errorMessage(error) });
+          if (launch.signal.aborted) return;
+          // The host and the worker report their own errors, so this one comes from the stored files.
+          const isStorageError = launch.place === 'disk';
+          this.#host.notify({ kind: 'startFailed', reason: errorMessage(error), isStorageError });
         });
-      case 'save':
-        return await this.#save(launch.signal);
+      case 'stop':
+        await this.#embedded.stopWhenIdle();
+        return await this.#tracker.markEnded();
       case 'suspend':
-        return await this.#embedded.stop(true);
-      case 'deleteSaved':
-        for (const place of dataPlaces) await this.#store.delete(place);
-        this.#hasLostChanges = false;
-        // The saved data may have caused the last failure.
-        return await this.#runStep('dismiss', launch);
-      case 'discard':
+        return await this.#embedded.stop();
       case 'dismiss':
         await this.#embedded.stop();
         return await this.#tracker.markEnded();
+      case 'deleteSaved':
+        return await this.#store.delete();
     }
-  }
-
-  async #save(signal: AbortSignal): Promise<void> {
-    try {
-      await this.#embedded.saveAllAndStop();
-    } catch (error) {
-      // The window is closing, or the worker has exited, which the state of the cluster reports.
-      if (signal.aborted || this.#embedded.state.kind !== 'running') return;
-      if (!(await this.#host.confirmPartialSave(errorMessage(error)))) return;
-      await this.#embedded.stop(true);
-      // The disk may have no space for the pin. The save is usable without it.
-      await this.#store.pin().catch(() => {});
-    }
-    await this.#tracker.markEnded();
   }
 
   async #launch(launch: Launch): Promise<void> {
-    for (const place of dataPlaces) {
-      const bootstrapServers = await requestHandOver(getPlaceDirectory(this.#paths, place));
-      launch.signal.throwIfAborted();
-      if (bootstrapServers.length === 0) continue;
-      this.#hasLostChanges = false;
-      return await this.#host.attach(bootstrapServers, place);
+    const { place, previous, signal } = launch;
+    if (place === 'none') return await this.#start({ place, previous }, launch);
+    for (const directory of listDataDirectories(this.#paths)) {
+      const bootstrapServers = await requestHandOver(directory);
+      signal.throwIfAborted();
+      if (bootstrapServers.length > 0) return await this.#host.attach(bootstrapServers);
     }
-    const place = await this.#placeData(launch);
-    if (place === undefined) return;
-    // The view shows the new place while the start prompts.
-    await this.#refreshSavedData();
-    await this.#start({ place, previous: launch.previous }, launch);
-    if (this.#embedded.state.kind !== 'running') return;
-    // After a failure the file stays in place, and the next start tries again.
-    await this.#rescueDisplacedSave().catch(() => {});
-  }
-
-  /** Moves the saved data to the configured place. Returns its place, or undefined if the user cancels. */
-  async #placeData(launch: Launch): Promise<DataPlace | undefined> {
-    const { previous, signal } = launch;
-    const target = this.#host.readConfiguredPlace();
-    // A reload does not prompt for data that an earlier version has left in the other place.
-    if (previous !== undefined && getDataPlace(previous) === target) return target;
-    await this.#refreshSavedData();
-    const { savedData } = this;
-    const configured = savedData.find(({ place }) => place === target);
-    const other = savedData.find(({ place }) => place !== target);
-    if (other === undefined) return target;
-    let chosen = configured === undefined ? other.place : await this.#host.chooseData(configured, other);
-    if (chosen === undefined) return undefined;
-    // The permission to delete one cluster does not apply to the other one.
-    if (chosen !== (this.#options && getDataPlace(this.#options))) launch.brokerChoice = undefined;
-    try {
+    if (this.#store.hasMemoryFile) {
       await this.#requireUnlocked(signal);
-      await this.#rescueDisplacedSave();
-      if (configured !== undefined) {
-        const names = await this.#store.moveToSnapshots(chosen === target ? other.place : target);
-        for (const name of names) this.#host.notify({ kind: 'snapshotAdded', name });
-      }
-      if (chosen === target) return target;
-      signal.throwIfAborted();
-      await this.#store.copy(other.place, target, this.#host.readConfiguredLimitBytes());
-      chosen = target;
-      await this.#rescueDisplacedSave();
-      await this.#store.delete(other.place);
-    } catch (error) {
-      signal.throwIfAborted();
-      this.#host.notify({ kind: 'notMoved', place: chosen, reason: errorMessage(error) });
+      const onSnapshot = (name: string): void => this.#host.notify({ kind: 'snapshotAdded', name });
+      await this.#store.convertMemoryFile({ prefersDisk: this.#host.hasSelectedDisk(), onSnapshot, signal });
     }
-    return chosen;
+    await this.#start({ place, previous }, launch);
   }
 
   /** Another window may have started the cluster during a prompt. */
   async #requireUnlocked(signal: AbortSignal): Promise<void> {
-    for (const place of dataPlaces)
-      if (await isLockedByOtherProcess(getPlaceDirectory(this.#paths, place)))
+    for (const directory of listDataDirectories(this.#paths))
+      if (await isLockedByOtherProcess(directory))
         throw new Error('Another window or process is using the saved data.');
     signal.throwIfAborted();
-  }
-
-  async #rescueDisplacedSave(): Promise<void> {
-    const name = await this.#store.rescueDisplacedSave();
-    if (name !== undefined) this.#host.notify({ kind: 'snapshotAdded', name });
   }
 
   async #start(request: PlanRequest, launch: Launch): Promise<void> {
@@ -270,9 +191,9 @@ export class ClusterLifecycle {
       launch.signal.throwIfAborted();
       switch (result.kind) {
         case 'running':
-          return this.#embedded.enableAutoSave();
+          return;
         case 'failed':
-          return this.#host.notify({ kind: 'startFailed', reason: result.reason });
+          return this.#host.notify({ ...result, kind: 'startFailed' });
         case 'otherBrokerCount':
           return await this.#resolveBrokerCount(result.storedCount, options, launch);
         case 'portUnavailable':
@@ -284,10 +205,8 @@ export class ClusterLifecycle {
   /** Returns the options to try in order, until the ports of one are available. */
   #listCandidates(planned: ServerOptions, launch: Launch): readonly ServerOptions[] {
     const { storage } = planned;
-    const options =
-      storage === undefined
-        ? { ...planned, memoryFile: this.#paths.memoryFile }
-        : { ...planned, storage: { ...storage, restoresStrays: launch.restoresStrays === true } };
+    const restoresStrays = launch.restoresStrays === true;
+    const options = storage === undefined ? planned : { ...planned, storage: { ...storage, restoresStrays } };
     if (launch.usesOtherPorts) return withFallbackPorts(options);
     // Applications are connected to the ports that have replaced the configured ones.
     if (
@@ -302,27 +221,23 @@ export class ClusterLifecycle {
   async #startWorker(options: ServerOptions, { signal }: Launch): Promise<StartResult> {
     signal.throwIfAborted();
     this.#options = options;
-    const hasSavedData = this.#savedData.some(({ place }) => place === getDataPlace(options));
-    const crashRecovery = hasSavedData ? this.#tracker.planRecovery() : undefined;
-    const result = await this.#embedded.start({ ...options, crashRecovery });
+    const result = await this.#embedded.start(options);
     const { state } = this.#embedded;
     if (state.kind === 'running') {
-      this.#hasLostChanges = false;
       this.#options = { ...options, ports: state.nodes.map(({ port }) => port) };
-      await this.#tracker.markRunning(this.#options);
-      await this.#tracker.markRecovered(hasSavedData);
+      if (options.storage !== undefined) await this.#tracker.markRunning(this.#options);
     }
     return result;
   }
 
   async #resolveBrokerCount(storedCount: number, options: ServerOptions, launch: Launch): Promise<void> {
-    const place = getDataPlace(options);
+    const { place } = launch;
     const choice =
       launch.brokerChoice ?? (await this.#host.chooseBrokerCount(storedCount, options.ports.length));
     if (choice === undefined) return;
     if (choice === 'keep') return await this.#start({ place, brokerCount: storedCount }, launch);
     await this.#requireUnlocked(launch.signal);
-    await this.#store.delete(place);
+    await this.#store.delete();
     await this.#refreshSavedData();
     await this.#start({ place }, launch);
   }

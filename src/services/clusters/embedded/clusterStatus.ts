@@ -7,6 +7,7 @@ import type { SavedCluster } from '../../savedClusters/savedCluster.ts';
 import type { AttachedCluster } from './attachedClusterMonitor.ts';
 import type { ServiceStatus } from './clusterControl.ts';
 import { formatMemoryUsage, isFull } from './describeUsage.ts';
+import type { ClusterFailure } from './embeddedCluster.ts';
 import { hasFault } from './hasFault.ts';
 import { hasRunningMajority } from './majority.ts';
 import type { SavedData } from './savedDataStore.ts';
@@ -26,16 +27,9 @@ export interface PortConflict {
   readonly isLocalEddy?: boolean;
 }
 
-/** The data of a cluster that is not running. */
-export interface DataStatus {
-  readonly savedData?: readonly SavedData[];
-  /** True if a cluster in memory has crashed, so that only its last save remains. */
-  readonly hasLostChanges?: boolean;
-}
-
-export interface StoppedStatus extends DataStatus {
+export interface StoppedStatus {
   readonly kind: 'stopped';
-  readonly mayHaveLostChanges?: boolean;
+  readonly savedData?: SavedData | undefined;
   readonly conflict?: PortConflict | undefined;
 }
 
@@ -44,6 +38,7 @@ export type ClusterStatus =
   | { readonly kind: 'starting' }
   | {
       readonly kind: 'running';
+      readonly isTemporary?: boolean;
       readonly bootstrapServers: readonly string[];
       readonly nodes: readonly NodeStatus[];
       readonly memory: MemoryStatus | undefined;
@@ -56,11 +51,11 @@ export type ClusterStatus =
       /** Only an Eddy cluster reports its nodes. */
       readonly services?: ServiceStatus | undefined;
       /** This window's saved data. */
-      readonly savedData?: readonly SavedData[];
+      readonly savedData?: SavedData | undefined;
     })
   /** The attached cluster has been stopped by its owner. */
   | { readonly kind: 'gone'; readonly owner: string }
-  | (DataStatus & { readonly kind: 'failed'; readonly reason: string });
+  | ClusterFailure;
 
 /** Returns no nodes unless an Eddy cluster runs in this window or is attached. */
 export function getServiceStatus(status: ClusterStatus): ServiceStatus {

@@ -38,7 +38,7 @@ export async function copyWindowFiles(source: WindowFiles, target: WindowFiles):
   const copies: DirectoryCopy[] = [];
   let isOccupied = false;
   for (const { from, to } of listCopies(source, target)) {
-    // This also waits for a previous extension host that is still saving.
+    // This also waits for a previous extension host that is still stopping.
     await requestHandOver(from);
     if (await isLockedByOtherProcess(from)) return 'inUse';
     if (await hasFiles(from)) copies.push({ from, to });

@@ -8,9 +8,9 @@ import { basename, dirname, join } from 'node:path';
 
 /** The storage paths of the embedded cluster. */
 export interface ClusterDataPaths {
-  /** The data directory of a persistent cluster. */
+  /** The data directory of a stored cluster. */
   readonly dataDirectory: string;
-  /** The file to which an in-memory cluster is saved. The file is in a separate directory. */
+  /** The file to which version 0.15 and earlier saved a cluster in memory. It has its own directory. */
   readonly memoryFile: string;
   /** The directory of the named snapshots. */
   readonly snapshotDirectory: string;
@@ -23,6 +23,11 @@ export function resolveDataPaths(storage: string): ClusterDataPaths {
     memoryFile: join(resolveDirectory(storage, 'memory'), 'saved'),
     snapshotDirectory: resolveDirectory(storage, 'snapshots'),
   };
+}
+
+/** Returns the directories that can have the cluster's data and its lock. */
+export function listDataDirectories({ dataDirectory, memoryFile }: ClusterDataPaths): readonly string[] {
+  return [dataDirectory, dirname(memoryFile)];
 }
 
 /** The prefix avoids the file names that Windows reserves, such as `con`. */

@@ -38,14 +38,20 @@ type EmbeddedState =
       readonly memory: MemoryStatus | undefined;
       readonly schemaRegistry?: RegistryStatus;
     }
-  | { readonly kind: 'failed'; readonly reason: string };
+  | ClusterFailure;
+
+export interface ClusterFailure {
+  readonly kind: 'failed';
+  readonly reason: string;
+  /** True if the data directory is the cause, so that a temporary cluster would work. */
+  readonly isStorageError?: boolean;
+}
 
 export type StartResult =
-  /** `isRestored` is true if a saved in-memory cluster was restored. */
-  | { readonly kind: 'running'; readonly isRestored?: boolean }
+  | { readonly kind: 'running' }
   | { readonly kind: 'portUnavailable'; readonly port: number; readonly denial: PortDenial | undefined }
   | { readonly kind: 'otherBrokerCount'; readonly storedCount: number }
-  | { readonly kind: 'failed'; readonly reason: string };
+  | ClusterFailure;
 
 type DataRequest = Extract<ControlRequest, { readonly type: 'saveSnapshot' | 'restoreSnapshot' }>;
 
@@ -58,9 +64,8 @@ export class EmbeddedCluster {
   /** The events since the last start. */
   readonly events = new ClusterEvents();
   #channel: ControlChannel | undefined;
-  /** A second stop waits for the first, so that the process does not end during a save. */
+  /** A second stop waits for the first, so that the process does not end before the last write. */
   #lastStop: Promise<void> | undefined;
-  #stopFlag: Int32Array | undefined;
   #memory: MemoryStatus | undefined;
   /** The IDs of the clients that were connected at the last `refreshNodes`. */
   #clients: readonly string[] = [];
@@ -118,13 +123,9 @@ export class EmbeddedCluster {
     this.#setState({ kind: 'starting' });
     this.#memory = undefined;
     this.events.clear();
-    this.#stopFlag = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
     const channel = this.#openChannel();
     try {
-      const { nodes, schemaRegistry, isRestored } = await channel.request(
-        { type: 'start', options, stopFlag: this.#stopFlag },
-        'listening',
-      );
+      const { nodes, schemaRegistry } = await channel.request({ type: 'start', options }, 'listening');
       if (this.#channel !== channel) return interruptedStart;
       this.#setState({
         kind: 'running',
@@ -132,7 +133,7 @@ export class EmbeddedCluster {
         memory: this.#memory,
         ...(schemaRegistry && { schemaRegistry }),
       });
-      return { kind: 'running', isRestored };
+      return { kind: 'running' };
     } catch (error) {
       if (this.#channel !== channel && this.#state.kind !== 'failed') return interruptedStart;
       this.#channel = undefined;
@@ -141,29 +142,23 @@ export class EmbeddedCluster {
     }
   }
 
-  /** Call this after the seed files, because a cluster that is restored from a save does not run them. */
-  enableAutoSave(): void {
-    // If the worker has exited, `onExit` reports that.
-    this.#channel?.request({ type: 'enableAutoSave' }, 'done').catch(() => {});
-  }
-
-  /** Stops the cluster. In-memory data is discarded unless `save` is true. */
-  async stop(save = false): Promise<void> {
+  /** Stops the cluster, or its start. A stalled worker is terminated, which loses no acknowledged write. */
+  async stop(): Promise<void> {
     const channel = this.#channel;
     this.#channel = undefined;
-    if (this.#stopFlag !== undefined) Atomics.store(this.#stopFlag, 0, 1);
-    if (channel !== undefined) this.#lastStop = channel.stop(save);
+    if (channel !== undefined) this.#lastStop = channel.stop();
     await this.#lastStop;
     this.#setState({ kind: 'stopped' });
   }
 
-  /**
-   * Saves all data and stops the cluster. A call of `stop` limits a save from memory to a few seconds.
-   * @throws {Error} if not everything can be saved; the cluster then keeps running
-   */
-  async saveAllAndStop(): Promise<void> {
-    await this.#channel?.request({ type: 'saveAllAndStop' }, 'done');
-    await this.stop(true);
+  /** Stops the cluster at the user's request. It waits for a running snapshot, however long that takes. */
+  async stopWhenIdle(): Promise<void> {
+    try {
+      await this.#channel?.request({ type: 'stop', cause: 'stop' }, 'done');
+    } catch (error) {
+      this.#onLog(`the cluster did not stop cleanly: ${errorMessage(error)}`, undefined);
+    }
+    await this.stop();
   }
 
   /**
@@ -179,7 +174,7 @@ export class EmbeddedCluster {
       );
       return clusterId;
     } finally {
-      await this.stop(true);
+      await this.stop();
     }
   }
 
@@ -244,7 +239,7 @@ export class EmbeddedCluster {
 
   #openChannel(): ControlChannel {
     const channel = new ControlChannel(this.#createWorker(), {
-      onExit: (reason) => this.#fail(channel, reason),
+      onExit: (reason, isStorageError) => this.#fail(channel, { kind: 'failed', reason, isStorageError }),
       onLog: this.#onLog,
       onMemoryChange: (memory) => this.#onMemoryChange(memory),
       onActivity: (events, requests) => {
@@ -273,15 +268,19 @@ export class EmbeddedCluster {
       this.#setState({ kind: 'stopped' });
       return { kind: 'otherBrokerCount', storedCount: failure.storedBrokerCount };
     }
-    const reason = errorMessage(error);
-    this.#setState({ kind: 'failed', reason });
-    return { kind: 'failed', reason };
+    const failed = {
+      kind: 'failed',
+      reason: errorMessage(error),
+      isStorageError: failure?.code === 'STORAGE',
+    } as const;
+    this.#setState(failed);
+    return failed;
   }
 
-  #fail(channel: ControlChannel, reason: string): void {
+  #fail(channel: ControlChannel, failure: ClusterFailure): void {
     if (this.#channel === channel) {
       this.#channel = undefined;
-      this.#setState({ kind: 'failed', reason });
+      this.#setState(failure);
     }
   }
 

@@ -1,7 +1,9 @@
 /** The settings, prompts and notifications that `ClusterLifecycle` needs from the editor. */
 import type { ServerOptions } from '../../../cluster/server/control.ts';
 import type { StartResult } from './embeddedCluster.ts';
-import type { DataPlace, SavedData } from './savedDataStore.ts';
+
+/** `none` is a temporary cluster, which leaves the stored data alone. */
+export type DataPlace = 'disk' | 'none';
 
 /** The facts about the saved data that override the settings in one start. */
 export interface PlanRequest {
@@ -12,13 +14,8 @@ export interface PlanRequest {
 }
 
 export type LifecycleNotice =
-  | { readonly kind: 'startFailed'; readonly reason: string }
-  | { readonly kind: 'crashed'; readonly reason: string }
-  /** A step of a move has failed. No data is lost, and the cluster starts in `place`. */
-  | { readonly kind: 'notMoved'; readonly place: DataPlace; readonly reason: string }
-  | { readonly kind: 'snapshotAdded'; readonly name: string }
-  /** The previous window ended before it had saved its cluster. */
-  | { readonly kind: 'notSaved' };
+  | { readonly kind: 'startFailed' | 'crashed'; readonly reason: string; readonly isStorageError?: boolean }
+  | { readonly kind: 'snapshotAdded'; readonly name: string };
 
 export type UnavailablePort = Extract<StartResult, { readonly kind: 'portUnavailable' }>;
 
@@ -28,8 +25,8 @@ export type UnavailablePort = Extract<StartResult, { readonly kind: 'portUnavail
  */
 export interface LifecycleHost {
   readConfiguredPlace(): DataPlace;
-  /** Returns the limit for the messages in the configured place. */
-  readConfiguredLimitBytes(): number;
+  /** Returns true if the user has selected the disk explicitly, which versions up to 0.15 required. */
+  hasSelectedDisk(): boolean;
   /** Unlike `plan`, it never prompts or notifies. Returns undefined if the configuration is invalid. */
   readConfiguredBrokerCount(): Promise<number | undefined>;
   /** Returns undefined if the user cancels, or after it has reported an invalid configuration. */
@@ -37,12 +34,9 @@ export interface LifecycleHost {
   /** Calls `start`, and applies the cluster file if the cluster then runs. */
   launch(options: ServerOptions, start: () => Promise<StartResult>): Promise<StartResult>;
   /** Attaches to this workspace's cluster, which another window runs. */
-  attach(bootstrapServers: readonly string[], place: DataPlace): Promise<void>;
+  attach(bootstrapServers: readonly string[]): Promise<void>;
   showPortConflict(port: UnavailablePort, options: ServerOptions): Promise<void>;
-  /** Prompts for the data to continue with. The other data becomes a snapshot. */
-  chooseData(configured: SavedData, other: SavedData): Promise<DataPlace | undefined>;
   chooseBrokerCount(storedCount: number, configuredCount: number): Promise<'keep' | 'delete' | undefined>;
-  confirmPartialSave(reason: string): Promise<boolean>;
   notify(notice: LifecycleNotice): void;
   onDidChangeSavedData(): void;
 }

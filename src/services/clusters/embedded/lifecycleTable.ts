@@ -1,6 +1,6 @@
 /**
- * The states of the editor's cluster, and the steps that each command takes in each state. Only the steps
- * `discard` and `deleteSaved` lose data, and only the commands whose title contains "Delete" have them.
+ * The states of the editor's cluster, and the steps that each command takes in each state. Only the step
+ * `deleteSaved` loses stored data, and only the commands whose title contains "Delete" have it.
  */
 
 export type LifecycleState =
@@ -8,7 +8,7 @@ export type LifecycleState =
   | 'stopped'
   /** The cluster did not start, or has ended unexpectedly. Its saved data is unchanged. */
   | 'failed'
-  | 'inMemory'
+  | 'temporary'
   | 'onDisk';
 
 export type LifecycleCommand =
@@ -21,20 +21,17 @@ export type LifecycleCommand =
   /** The window closes or reloads, or another window takes the cluster over. */
   | 'close';
 
-/** A step that the user cancels ends its command. */
 export type LifecycleStep =
-  /** Moves the saved data to the configured place, and starts with it. A port conflict leads to `stopped`. */
+  /** Starts the cluster, after converting the save of an earlier version. A port conflict leads to `stopped`. */
   | 'launch'
-  /** Saves everything, and leads to `stopped`. If that is impossible, it prompts while the cluster runs. */
-  | 'save'
-  /** Saves what fits into a few seconds, and leads to `stopped`. The next window starts the cluster again. */
+  /** Leads to `stopped`, also in the next window. */
+  | 'stop'
+  /** Leads to `stopped`. The next window starts a stored cluster again. */
   | 'suspend'
-  /** Deletes the data in memory together with its saved copy, and leads to `stopped`. */
-  | 'discard'
-  /** Deletes the saved data in both places, but no snapshot. */
-  | 'deleteSaved'
-  /** Leads from `failed` to `stopped`. */
-  | 'dismiss';
+  /** Leads to `stopped`, even if the brokers do not respond. */
+  | 'dismiss'
+  /** Deletes the stored data, but no snapshot. */
+  | 'deleteSaved';
 
 type LifecycleTable = Readonly<
   Record<LifecycleCommand, Readonly<Record<LifecycleState, readonly LifecycleStep[]>>>
@@ -42,19 +39,20 @@ type LifecycleTable = Readonly<
 
 // biome-ignore format: the columns are aligned
 export const lifecycleTable: LifecycleTable = {
-  start:             { stopped: ['launch'],      inMemory: [],
-                       failed:  ['launch'],      onDisk:   [] },
-  stop:              { stopped: [],              inMemory: ['save'],
-                       failed:  ['dismiss'],     onDisk:   ['save'] },
-  restart:           { stopped: ['launch'],      inMemory: ['save', 'launch'],
-                       failed:  ['launch'],      onDisk:   ['save', 'launch'] },
-  discardAndStop:    { stopped: [],              inMemory: ['discard'],
-                       failed:  ['dismiss'],     onDisk:   ['save'] },
-  discardAndRestart: { stopped: ['launch'],      inMemory: ['discard', 'launch'],
-                       failed:  ['launch'],      onDisk:   ['save', 'launch'] },
-  deleteSaved:       { stopped: ['deleteSaved'], inMemory: [],
-                       failed:  ['deleteSaved'], onDisk:   [] },
+  start:             { stopped: ['launch'],                 temporary: [],
+                       failed:  ['launch'],                 onDisk:    [] },
+  stop:              { stopped: [],                         temporary: ['dismiss'],
+                       failed:  ['dismiss'],                onDisk:    ['stop'] },
+  restart:           { stopped: ['launch'],                 temporary: ['dismiss', 'launch'],
+                       failed:  ['launch'],                 onDisk:    ['stop', 'launch'] },
+  discardAndStop:    { stopped: [],                         temporary: ['dismiss'],
+                       failed:  ['dismiss'],                onDisk:    ['dismiss', 'deleteSaved'] },
+  discardAndRestart: { stopped: ['launch'],                 temporary: ['dismiss', 'launch'],
+                       failed:  ['launch'],                 onDisk:    ['dismiss', 'deleteSaved', 'launch'] },
+  // The stored data may have caused the failure.
+  deleteSaved:       { stopped: ['deleteSaved'],            temporary: [],
+                       failed:  ['deleteSaved', 'dismiss'], onDisk:    [] },
   // A start may be in progress while the state is still `stopped`.
-  close:             { stopped: ['suspend'],     inMemory: ['suspend'],
-                       failed:  [],              onDisk:   ['suspend'] },
+  close:             { stopped: ['suspend'],                temporary: ['suspend'],
+                       failed:  [],                         onDisk:    ['suspend'] },
 };

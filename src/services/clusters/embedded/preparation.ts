@@ -24,20 +24,16 @@ export interface Preparation {
   readonly previous: ClusterFile | undefined;
   /** The options of the start, with all topics of the file. */
   readonly options: ServerOptions;
-  /** True if a save during the preparation loses seed messages. Only a cluster on disk seeds again. */
-  readonly canLoseSeed: boolean;
 }
 
-/** @param isRestored whether an in-memory cluster has its saved data */
+/** @param stored undefined at the first start of a cluster, which is the only one that runs the seed files */
 export function planPreparation(
   file: LoadedClusterFile,
   options: ServerOptions,
   stored: StoredStart | undefined,
-  isRestored: boolean,
 ): Preparation {
-  const isOnDisk = options.storage !== undefined;
-  const previous = isRestored || isOnDisk ? stored?.applied.content : undefined;
-  const content = isRestored ? { ...file.content, seed: [] } : file.content;
+  const previous = stored?.applied.content;
+  const content = stored === undefined ? file.content : { ...file.content, seed: [] };
   // A start applies no topics, so the configs that were removed from them must remain known.
   // A file with only `disabledRules` would lose its registry through another key.
   const contentToStore =
@@ -49,7 +45,6 @@ export function planPreparation(
     fileToStore: { ...file, content: contentToStore },
     previous,
     options: { ...options, topics: stored?.topics ?? options.topics },
-    canLoseSeed: !isOnDisk && (content.seed ?? []).length > 0,
   };
 }
 
@@ -64,7 +59,6 @@ export async function executePreparation(
   if (previous !== undefined) {
     const { planForRunningCluster } = await import('./planForRunningCluster.ts');
     const plan = await planForRunningCluster(file, target, previous, options.ports.length);
-    // The seed files of a cluster on disk wait too, because they need the topics and schemas.
     if (plan.changes.length > 0) return 'pending';
   }
   const { prepareCluster } = await import('../../project/prepareCluster.ts');

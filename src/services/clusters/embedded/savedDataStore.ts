@@ -1,40 +1,39 @@
 /**
- * The saved data of a workspace's stopped cluster. It is in one of two places: a memory file or a data
- * directory. A move deletes its source last, so an interruption leaves the data in one place or in both.
+ * The data of a workspace's stopped cluster: a data directory, or the memory file of version 0.15 or earlier.
+ * A conversion deletes its source last, so an interruption leaves the data in one place or in both.
  */
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { errorCode } from '../../../base/errors.ts';
 import { makeDirectory } from '../../../base/files/makeDirectory.ts';
-import { readdir, rename, rm, writeFile } from '../../../base/files/retryingFs.ts';
-import { displacedPath, listMemoryFiles, pinPath } from '../../../base/storedData/memoryFilePaths.ts';
+import { readdir, rename, rm } from '../../../base/files/retryingFs.ts';
+import { displacedPath, listMemoryFiles } from '../../../base/storedData/memoryFilePaths.ts';
 import { readSaveSummary, type SaveSummary, writeSaveSummary } from '../../../base/storedData/saveSummary.ts';
-import type { DataConversion, ServerOptions } from '../../../cluster/server/control.ts';
+import type { DataConversion } from '../../../cluster/server/control.ts';
 import { readAppliedFile, writeAppliedFile } from '../../project/appliedFile.ts';
 import { markSeeded } from '../../project/seedMarker.ts';
-import { type ClusterDataPaths, listCandidateDirectories, toSnapshotPath } from './dataPaths.ts';
-
-export type DataPlace = 'memory' | 'disk';
+import {
+  type ClusterDataPaths,
+  listCandidateDirectories,
+  listDataDirectories,
+  toSnapshotPath,
+} from './dataPaths.ts';
 
 export interface SavedData {
-  readonly place: DataPlace;
   /** Undefined after a crash, and for the data of version 0.4 and earlier. */
   readonly summary: SaveSummary | undefined;
 }
 
-export const dataPlaces: readonly DataPlace[] = ['memory', 'disk'];
+interface ConversionOptions {
+  /** Decides which data the cluster continues with if both places have some. The other becomes a snapshot. */
+  readonly prefersDisk: boolean;
+  readonly signal: AbortSignal;
+  onSnapshot(name: string): void;
+}
 
 /** A broker's directory, or a restore that is committed but not yet completed. */
 const brokerDataName = /^(node-\d+|\.eddy-restore)$/;
 const recursively = { recursive: true, force: true };
-
-export function getDataPlace({ storage }: ServerOptions): DataPlace {
-  return storage === undefined ? 'memory' : 'disk';
-}
-
-export function getPlaceDirectory(paths: ClusterDataPaths, place: DataPlace): string {
-  return place === 'disk' ? paths.dataDirectory : dirname(paths.memoryFile);
-}
 
 export class SavedDataStore {
   readonly #paths: ClusterDataPaths;
@@ -46,79 +45,56 @@ export class SavedDataStore {
     this.#convert = convert;
   }
 
-  /** Never rejects. */
-  async list(): Promise<readonly SavedData[]> {
-    const found: SavedData[] = [];
-    for (const place of dataPlaces) {
-      if (!(await this.#hasData(place))) continue;
-      const summary = await readSaveSummary(getPlaceDirectory(this.#paths, place));
-      found.push({ place, summary });
-    }
-    return found;
+  get hasMemoryFile(): boolean {
+    return listMemoryFiles(this.#paths.memoryFile).some(existsSync);
   }
 
-  /** Marks the memory file as saved by the user, if there is one. */
-  async pin(): Promise<void> {
-    if (await this.#hasData('memory')) await writeFile(pinPath(this.#paths.memoryFile), '');
+  /** Returns undefined if there is no data. Never rejects. */
+  async describe(): Promise<SavedData | undefined> {
+    const { dataDirectory, memoryFile } = this.#paths;
+    const hasDiskData = await this.#hasDiskData();
+    if (!this.hasMemoryFile)
+      return hasDiskData ? { summary: await readSaveSummary(dataDirectory) } : undefined;
+    return { summary: hasDiskData ? undefined : await readSaveSummary(dirname(memoryFile)) };
   }
 
-  /**
-   * Copies the data to a place that has none.
-   * @param limitBytes the limit of the cluster in that place
-   * @throws {Error} if the data was not copied
-   */
-  async copy(from: DataPlace, to: DataPlace, limitBytes: number): Promise<void> {
-    const { memoryFile: file, dataDirectory: directory } = this.#paths;
-    const source = getPlaceDirectory(this.#paths, from);
-    const target = getPlaceDirectory(this.#paths, to);
-    const clusterId = await this.#convert({
-      to: to === 'disk' ? 'directory' : 'file',
-      file,
-      directory,
-      limitBytes,
-    });
-    // A cluster in memory has run its seed files at its first start.
-    if (to === 'disk') await markSeeded(directory, clusterId);
-    else await this.pin();
-    const applied = await readAppliedFile(source);
-    if (applied !== undefined) await writeAppliedFile(target, applied);
-    writeSaveSummary(target, await readSaveSummary(source));
-  }
-
-  /** Turns the data of a place into snapshots, and returns their names. */
-  async moveToSnapshots(place: DataPlace): Promise<readonly string[]> {
+  /** @throws {Error} if the memory file remains. The cluster must not start, because that file is preferred. */
+  async convertMemoryFile({ prefersDisk, signal, onSnapshot }: ConversionOptions): Promise<void> {
     const { memoryFile, dataDirectory: directory } = this.#paths;
-    const names: string[] = [];
-    if (place === 'disk') {
-      names.push(await this.#addSnapshot(place, (file) => this.#convert({ to: 'file', file, directory })));
-    } else {
+    const hasDiskData = await this.#hasDiskData();
+    if (hasDiskData && prefersDisk) {
       // After an interrupted save, either of two files can be the valid one.
       for (const file of listMemoryFiles(memoryFile).toReversed().filter(existsSync))
-        names.push(await this.#addSnapshot(place, (path) => rename(file, path)));
+        onSnapshot(await this.#addSnapshot('memory', (path) => rename(file, path)));
+    } else {
+      if (hasDiskData) {
+        onSnapshot(await this.#addSnapshot('disk', (file) => this.#convert({ to: 'file', file, directory })));
+        await deleteDirectory(directory);
+      }
+      signal.throwIfAborted();
+      await this.#copyToDisk();
     }
-    await this.delete(place);
-    return names;
+    const displaced = displacedPath(memoryFile);
+    if (existsSync(displaced))
+      onSnapshot(await this.#addSnapshot('complete', (path) => rename(displaced, path)));
+    await deleteDirectory(dirname(memoryFile));
   }
 
-  /** Turns a complete save that a partial one has displaced into a snapshot, and returns its name. */
-  async rescueDisplacedSave(): Promise<string | undefined> {
-    const file = displacedPath(this.#paths.memoryFile);
-    if (!existsSync(file)) return undefined;
-    return await this.#addSnapshot('complete', (path) => rename(file, path));
+  async delete(): Promise<void> {
+    for (const directory of listDataDirectories(this.#paths)) await deleteDirectory(directory);
   }
 
-  /** Renames the directory first, so that an interruption leaves no partial cluster. */
-  async delete(place: DataPlace): Promise<void> {
-    for (const directory of listCandidateDirectories(getPlaceDirectory(this.#paths, place))) {
-      const deleted = `${directory}.deleted`;
-      await rm(deleted, recursively);
-      if (existsSync(directory)) await rename(directory, deleted);
-      await rm(deleted, recursively);
-    }
+  async #copyToDisk(): Promise<void> {
+    const { memoryFile: file, dataDirectory: directory } = this.#paths;
+    const clusterId = await this.#convert({ to: 'directory', file, directory });
+    // A cluster in memory has run its seed files at its first start.
+    await markSeeded(directory, clusterId);
+    const applied = await readAppliedFile(dirname(file));
+    if (applied !== undefined) await writeAppliedFile(directory, applied);
+    writeSaveSummary(directory, await readSaveSummary(dirname(file)));
   }
 
-  async #hasData(place: DataPlace): Promise<boolean> {
-    if (place === 'memory') return listMemoryFiles(this.#paths.memoryFile).some(existsSync);
+  async #hasDiskData(): Promise<boolean> {
     try {
       return (await readdir(this.#paths.dataDirectory)).some((name) => brokerDataName.test(name));
     } catch (error) {
@@ -136,5 +112,15 @@ export class SavedDataStore {
     const name = `${prefix}-${number}`;
     await write(toSnapshotPath(snapshotDirectory, name));
     return name;
+  }
+}
+
+/** Renames the directory first, so that an interruption leaves no partial cluster. */
+async function deleteDirectory(path: string): Promise<void> {
+  for (const directory of listCandidateDirectories(path)) {
+    const deleted = `${directory}.deleted`;
+    await rm(deleted, recursively);
+    if (existsSync(directory)) await rename(directory, deleted);
+    await rm(deleted, recursively);
   }
 }

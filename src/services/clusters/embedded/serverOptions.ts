@@ -18,8 +18,8 @@ export interface ClusterSettings {
   /** The limits are in MiB, and undefined unless the user has set them. */
   readonly memoryLimit?: number | undefined;
   readonly diskLimit?: number | undefined;
-  /** `workspace` stores the cluster on disk. Any other value keeps it in memory. */
-  readonly persistence: 'memory' | 'workspace';
+  /** `none` gives a temporary cluster. Any other value stores the cluster on disk. */
+  readonly persistence: 'workspace' | 'none';
   readonly flush: FlushPolicy;
 }
 
@@ -51,7 +51,7 @@ export function toServerOptions(settings: ClusterSettings, dataDirectory: string
     defaultReplicationFactor: clamp(settings.defaultReplicationFactor, 1, brokers),
     memoryLimitMebibytes: memoryLimit ?? defaultMemoryLimitMebibytes,
     topics: [],
-    ...(settings.persistence === 'workspace' ? { storage } : {}),
+    ...(settings.persistence === 'none' ? {} : { storage }),
   };
 }
 

@@ -134,7 +134,7 @@ function resolveOptions(sources: StartSources, previous?: ServerOptions): Server
   const { file, settings, explicitSettings, security, dataDirectory } = sources;
   const configured = toServerOptions(settings, dataDirectory);
   const { schemaRegistryPort, fastRejoin, storage, memoryLimitMebibytes } = configured;
-  // The previous run may have had a cluster file, and its data may have moved.
+  // The previous run may have had a cluster file, or another kind of storage.
   const {
     configs: _configs,
     listeners: _listeners,
@@ -144,7 +144,6 @@ function resolveOptions(sources: StartSources, previous?: ServerOptions): Server
     clusterFile: _clusterFile,
     hasSeedFiles: _hasSeedFiles,
     storage: _storage,
-    memoryFile: _memoryFile,
     ...retained
   } = previous ?? configured;
   const base: ServerOptions = storage === undefined ? retained : { ...retained, storage };

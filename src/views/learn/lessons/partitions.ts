@@ -86,7 +86,7 @@ function publishOrders(l10n: Localizer): LessonStep {
       return {
         kind: 'completed',
         text: l10n.t(
-          'New messages: {0}. Kafka stores messages on disk, which Eddy does if you set eddy.cluster.persistence to workspace.',
+          'New messages: {0}. Kafka appends each message to the log of its partition.',
           parts.join(', '),
         ),
       };

@@ -2,14 +2,12 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
-import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import type { JsonFields } from '../../../../src/cluster/registry/model.ts';
 import type { ServerOptions } from '../../../../src/cluster/server/control.ts';
 import type { KafkaServer } from '../../../../src/cluster/server/server.ts';
 import { startCluster } from '../../../../src/cluster/server/startCluster.ts';
-import { MemoryFileStore } from '../../../../src/cluster/server/storage/memoryFileStore.ts';
 import { defaultConvention } from '../../../../src/formats/naming/convention.ts';
 import { findViolation } from '../../../../src/formats/naming/policy.ts';
 import { AttachedClusterMonitor } from '../../../../src/services/clusters/embedded/attachedClusterMonitor.ts';
@@ -26,7 +24,7 @@ describe('the embedded schema registry', () => {
   let lines: string[];
   let controller: number;
 
-  async function start(options: Partial<ServerOptions> = {}, store?: MemoryFileStore): Promise<void> {
+  async function start(options: Partial<ServerOptions> = {}): Promise<void> {
     const brokers = { ports: [0, 0, 0], autoCreateTopics: false, defaultPartitions: 3, topics: [] };
     const defaults = {
       ...brokers,
@@ -38,7 +36,6 @@ describe('the embedded schema registry', () => {
     server = await startCluster(
       { ...defaults, ...options },
       {
-        disks: store?.disks,
         createTopicPolicy: (name) => findViolation(name, { convention: defaultConvention })?.message,
         onFailure: (error) => assert.fail(String(error)),
         log: (line) => lines.push(line),
@@ -125,18 +122,6 @@ describe('the embedded schema registry', () => {
     await start({ storage });
     assert.deepEqual(await send('GET', '/schemas/ids/1'), registered);
     assert.equal((await register('b')).id, 2);
-  });
-
-  it('restores the schemas of an in-memory cluster in the next window', async () => {
-    const open = () => MemoryFileStore.open(join(directory(), 'memory', 'saved'), [1, 2, 3], assert.fail);
-    const before = await open();
-    await start({}, before);
-    const registered = await register('a');
-    await before?.close(await server.close());
-    const after = await open();
-    await start({}, after);
-    assert.deepEqual(await send('GET', '/schemas/ids/1'), registered);
-    await after?.close();
   });
 
   it('works when clients need authentication and ACLs', async () => {

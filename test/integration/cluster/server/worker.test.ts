@@ -10,7 +10,7 @@ import { temporaryDirectory } from '../../../unit/cluster/server/storage/tempora
 
 const worker = join(import.meta.dirname, '../../../../src/cluster/server/worker.ts');
 
-describe('the worker of an in-memory cluster', () => {
+describe('the worker of a cluster', () => {
   const directory = temporaryDirectory();
   const cluster = new EmbeddedCluster(
     () => createClusterWorker(worker),
@@ -18,7 +18,7 @@ describe('the worker of an in-memory cluster', () => {
     () => {},
   );
 
-  async function start(options: Partial<ServerOptions> = {}): Promise<boolean | undefined> {
+  async function start(options: Partial<ServerOptions> = {}): Promise<void> {
     const result = await cluster.start({
       ports: [0],
       autoCreateTopics: true,
@@ -26,11 +26,9 @@ describe('the worker of an in-memory cluster', () => {
       defaultReplicationFactor: 1,
       memoryLimitMebibytes: 64,
       topics: [],
-      memoryFile: join(directory(), 'memory', 'saved'),
       ...options,
     });
     assert.ok(result.kind === 'running');
-    return result.isRestored;
   }
 
   const createClient = (): RawClient => new RawClient(Number(cluster.bootstrapServers[0]?.split(':')[1]));
@@ -45,15 +43,16 @@ describe('the worker of an in-memory cluster', () => {
     assert.deepEqual(state.nodes[0]?.additionalAddresses, ['proxy:7000']);
   });
 
-  it('saves the cluster for the next worker only on request', async () => {
-    assert.equal(await start(), false);
+  it('passes the data to the next worker only through a data directory', async () => {
+    const storage = { directory: directory(), flush: 'os' } as const;
+    await start({ storage });
     await createClient().createTopic('orders', {});
-    await cluster.stop(true);
-    assert.equal(await start(), true);
-    assert.deepEqual(await createClient().topics(), ['orders']);
     await cluster.stop();
-    assert.equal(await start(), false);
+    await start();
     assert.deepEqual(await createClient().topics(), []);
+    await cluster.stop();
+    await start({ storage });
+    assert.deepEqual(await createClient().topics(), ['orders']);
     await cluster.stop();
   });
 

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { findFreePortRange } from '../../../../scripts/codeServer.ts';
 import { resolveDataPaths } from '../../../../src/services/clusters/embedded/dataPaths.ts';
 import { noSecurity } from '../../../../src/services/clusters/embedded/embeddedSecurity.ts';
+import { loadClusterFile } from '../../../../src/services/project/loadClusterFile.ts';
 import { cleanUp, eventually } from '../../../conformance/support.ts';
 import { RawClient } from '../../../storedData/rawClient.ts';
 import { temporaryDirectory } from '../../../unit/cluster/server/storage/temporaryDirectory.ts';
@@ -105,7 +106,7 @@ describe('LocalCluster', () => {
     assert.equal(change.text, 'create topic salaries (partitions: 1)');
     const { status } = payroll;
     assert.ok(status.kind === 'attached');
-    assert.deepEqual([status.services?.project?.name, status.savedData?.length], ['shop', 1]);
+    assert.deepEqual([status.services?.project?.name, status.savedData !== undefined], ['shop', true]);
 
     const client = new RawClient(port);
     user.selects = 'Apply';
@@ -145,10 +146,45 @@ describe('LocalCluster', () => {
     user.settings = { ...user.settings, 'eddy.cluster.port': port + 1 };
     const second = openWindow();
     await second.start();
-    assert.deepEqual(
-      [second.embedded?.nodes[0]?.port, user.messages],
-      [port, ['status: Kafka cluster restored']],
-    );
+    assert.deepEqual([second.embedded?.nodes[0]?.port, user.messages], [port, []]);
+  });
+
+  it('runs a seed file that was added later only at a reset', async () => {
+    const topics = { orders: { partitions: 1 } };
+    writeFileSync(join(selectProject('shop', { topics }), 'seed.kafka'), 'PRODUCER\ntopic: orders\na');
+    const local = openWindow();
+    const client = new RawClient(port);
+    await local.start();
+    selectProject('shop', { topics, seed: ['seed.kafka'] });
+    await local.project.markApplied(await loadClusterFile(local.project.file?.path ?? ''));
+    await local.restart();
+    assert.deepEqual(await client.read('orders'), []);
+    await local.reset();
+    await local.restart();
+    assert.deepEqual([await client.read('orders'), user.messages], [['0:a'], []]);
+  });
+
+  for (const command of ['stop', 'restart', 'restartOnSamePorts'] as const) {
+    it(`confirms the loss of a temporary cluster at ${command}`, async () => {
+      user.settings = { ...user.settings, 'eddy.cluster.persistence': 'none' };
+      const local = openWindow();
+      const client = new RawClient(port);
+      await local.start();
+      await client.createTopic('orders', {});
+      await local[command]();
+      assert.deepEqual(await client.topics(), ['orders']);
+      user.selects = command === 'stop' ? 'Delete and Stop' : 'Delete and Restart';
+      await local[command]();
+      await local.start();
+      assert.deepEqual(await client.topics(), []);
+    });
+  }
+
+  it('stores the data if the settings still have the removed value "memory"', async () => {
+    user.settings = { ...user.settings, 'eddy.cluster.persistence': 'memory' };
+    const local = openWindow();
+    await local.start();
+    assert.equal(local.isPersistent, true);
   });
 
   for (const command of ['stop', 'restart'] as const) {
@@ -163,9 +199,10 @@ describe('LocalCluster', () => {
       await eventually('the start', () => local.embedded, 60_000);
       await eventually('the first seed message', async () => (await client.read('orders'))[0]);
       await local[command]();
+      await local.start();
+      await local.restart();
       const notifications = user.messages.filter((message) => !message.startsWith('status:'));
       assert.match(notifications.join('\n'), /^warning: The seed files did not finish.*$/);
-      await local.start();
       assert.deepEqual(await client.read('orders'), ['0:a']);
     });
   }

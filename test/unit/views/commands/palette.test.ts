@@ -18,7 +18,6 @@ const contexts: Readonly<Record<string, ContextKeys>> = {
   embedded: {
     ...project,
     'eddy.cluster.state': 'running',
-    'eddy.cluster.runsInMemory': true,
     'eddy.cluster.canFailRegistry': true,
   },
   remote: {

@@ -387,7 +387,7 @@ describe('cluster tree', () => {
   });
 
   it("shows the project of an attached cluster, and this window's pending changes and saved data", () => {
-    const savedData = [{ place: 'memory', summary: undefined }] as const;
+    const savedData = { summary: undefined };
     const tree = buildTree({
       status: {
         kind: 'attached',

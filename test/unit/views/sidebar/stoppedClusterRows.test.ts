@@ -6,13 +6,12 @@ import type {
 } from '../../../../src/services/clusters/embedded/clusterStatus.ts';
 import type { SavedData } from '../../../../src/services/clusters/embedded/savedDataStore.ts';
 import type { SavedCluster } from '../../../../src/services/savedClusters/savedCluster.ts';
-import { describeSavedData, stoppedClusterRows } from '../../../../src/views/sidebar/stoppedClusterRows.ts';
+import { stoppedClusterRows } from '../../../../src/views/sidebar/stoppedClusterRows.ts';
 import { buildTree } from './buildTree.ts';
 import { l10n } from './support.ts';
 
 const summary = { savedAtMs: 0, cause: 'stop', counts: { topics: 1, messages: 1200 } } as const;
-const inMemory: SavedData = { place: 'memory', summary };
-const onDisk: SavedData = { place: 'disk', summary: undefined };
+const savedData: SavedData = { summary };
 const conflict: PortConflict = { port: 9092, owner: 'java', explanation: 'In use.', isFixed: false };
 
 function listRows(status: Omit<StoppedStatus, 'kind'>): readonly (string | undefined)[][] {
@@ -22,51 +21,32 @@ function listRows(status: Omit<StoppedStatus, 'kind'>): readonly (string | undef
 
 describe('stoppedClusterRows', () => {
   it('leaves room for the welcome view if nothing is saved', () => {
-    assert.deepEqual(listRows({ savedData: [] }), []);
+    assert.deepEqual(listRows({}), []);
   });
 
   it('leaves room for the welcome view if the saved cluster is known to have no topic', () => {
-    const empty = { ...inMemory, summary: { ...summary, counts: { topics: 0, messages: 0 } } };
-    assert.deepEqual(listRows({ savedData: [empty] }), []);
-    assert.equal(listRows({ savedData: [empty, onDisk] }).length, 4);
+    const empty = { summary: { ...summary, counts: { topics: 0, messages: 0 } } };
+    assert.deepEqual(listRows({ savedData: empty }), []);
+    assert.equal(listRows({ savedData: { summary: undefined } })[1]?.[0], 'Saved · message count unknown');
   });
 
   it('shows the saved data between the commands that start and delete it', () => {
-    assert.deepEqual(listRows({ savedData: [inMemory, onDisk] }), [
+    assert.deepEqual(listRows({ savedData }), [
       ['Start Cluster', 'eddy.cluster.start'],
       ['Saved · 1 topic · 1,200 messages', undefined],
-      ['On disk · message count unknown', undefined],
       ['Delete Stored Data…', 'eddy.cluster.deleteData'],
     ]);
   });
 
-  it('shows the time of the data after a crash, and offers to keep the cluster on disk', () => {
-    assert.deepEqual(listRows({ hasLostChanges: true, savedData: [inMemory] }), [
-      ['The cluster stopped unexpectedly', undefined],
-      [`Data from ${l10n.dateTime(0)}`, undefined],
-      ['Saved · 1 topic · 1,200 messages', undefined],
-      ['Start Cluster', 'eddy.cluster.start'],
-      ['Then restart your applications', undefined],
-      ['Keep Cluster on Disk', 'eddy.cluster.keepOnDisk'],
-      ['Delete Stored Data…', 'eddy.cluster.deleteData'],
-    ]);
-  });
-
-  it('shows no time after a crash if there is no save, or its time is unknown', () => {
-    const readLabel = (savedData: SavedData[]) => listRows({ hasLostChanges: true, savedData })[1]?.[0];
-    assert.equal(readLabel([]), 'Its data was not saved');
-    assert.equal(readLabel([{ ...inMemory, summary: undefined }]), 'Data from before its last start');
-  });
-
-  it('shows the remaining data below a failure only if changes were lost', () => {
-    const status = { kind: 'failed', reason: 'out of memory', savedData: [inMemory] } as const;
+  it('offers a temporary cluster below a failure only if the storage has caused it', () => {
+    const status = { kind: 'failed', reason: 'The disk is full.' } as const;
     assert.equal(buildTree({ status }).length, 1);
-    const [, lastSave] = buildTree({ status: { ...status, hasLostChanges: true } });
-    assert.equal(lastSave?.view.label, `Data from ${l10n.dateTime(0)}`);
+    const [, offer] = buildTree({ status: { ...status, isStorageError: true } });
+    assert.equal(offer?.view.command, 'eddy.cluster.startTemporary');
   });
 
   it('shows a port conflict with its choices above the saved data', () => {
-    assert.deepEqual(listRows({ conflict, savedData: [inMemory] }), [
+    assert.deepEqual(listRows({ conflict, savedData }), [
       ['Port 9092 is in use · java', undefined],
       ['Try Again', 'eddy.cluster.start'],
       ['Use Other Ports', 'eddy.cluster.useOtherPorts'],
@@ -96,22 +76,12 @@ describe('stoppedClusterRows', () => {
   });
 
   it('puts its rows below the embedded cluster if other clusters are listed', () => {
-    const status = { kind: 'stopped', savedData: [inMemory] } as const;
+    const status = { kind: 'stopped', savedData } as const;
     const remote: Partial<SavedCluster> = { id: 'x1', name: 'staging', bootstrapServers: [] };
     const [embedded] = buildTree({ status, remotes: [remote as SavedCluster] });
     assert.deepEqual(
       [embedded?.view.label, embedded?.view.collapsible, embedded?.children],
       ['Embedded cluster', 'expanded', stoppedClusterRows(status, l10n)],
-    );
-  });
-});
-
-describe('describeSavedData', () => {
-  it('contains only the known facts', () => {
-    assert.equal(describeSavedData(onDisk, l10n), 'On disk');
-    assert.equal(
-      describeSavedData(inMemory, l10n),
-      `Saved from memory · 1 topic · 1,200 messages · ${l10n.dateTime(0)}`,
     );
   });
 });

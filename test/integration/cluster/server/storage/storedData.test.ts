@@ -9,7 +9,7 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
 import type { ServerOptions } from '../../../../../src/cluster/server/control.ts';
-import { MemoryFileStore } from '../../../../../src/cluster/server/storage/memoryFileStore.ts';
+import { convertSavedData } from '../../../../../src/cluster/server/storage/convertSavedData.ts';
 import {
   accounts,
   committed,
@@ -36,13 +36,22 @@ describe('stored data', () => {
   const directory = temporaryDirectory();
 
   const start = async (
-    source: string | MemoryFileStore = directory(),
+    source = directory(),
     options: Partial<ServerOptions> = {},
   ): Promise<StoredCluster> => {
     const cluster = await startStoredCluster(source, options);
     running.push(cluster);
     return cluster;
   };
+
+  async function convertSave(): Promise<string> {
+    const target = join(directory(), 'converted');
+    await convertSavedData(
+      { to: 'directory', file: join(directory(), 'saved'), directory: target },
+      assert.fail,
+    );
+    return target;
+  }
 
   for (const fixture of ['stopped', 'killed', 'oldest-stopped', 'oldest-killed']) {
     it(`loads all data of a format 1 cluster: ${fixture}`, async () => {
@@ -64,19 +73,14 @@ describe('stored data', () => {
 
   it('loads all data and schemas of a saved in-memory cluster', async () => {
     unpack('format-1-memory', directory());
-    const store = await MemoryFileStore.open(join(directory(), 'saved'), [1, 2, 3], assert.fail);
-    assert.ok(store);
-    await assertAllDataAndSchemas(await start(store, { schemaRegistryPort: 0 }));
+    await assertAllDataAndSchemas(await start(await convertSave(), { schemaRegistryPort: 0 }));
   });
 
   for (const release of releases)
     for (const form of storedForms)
       it(`loads the messages, transactions, offsets and schemas of release ${release}: ${form}`, async () => {
         unpack(`format-1-${release}-${form}`, directory());
-        let source: string | MemoryFileStore | undefined = directory();
-        if (form === 'memory')
-          source = await MemoryFileStore.open(join(source, 'saved'), [1, 2, 3], assert.fail);
-        assert.ok(source);
+        const source = form === 'memory' ? await convertSave() : directory();
         const cluster = await start(source, { schemaRegistryPort: 0 });
         await assertAllDataAndSchemas(cluster, ['__transaction_state', payments.name]);
         await assertTransactions(cluster);

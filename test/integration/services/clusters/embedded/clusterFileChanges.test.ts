@@ -68,7 +68,7 @@ describe('a changed cluster file', () => {
 
     async function prepare(content: ClusterFile, previous: ClusterFile | undefined): Promise<string> {
       await writeFile(join(directory(), 'seed.kafka'), 'PRODUCER\ntopic: orders\nhello\n');
-      const plan = planPreparation(toFile({ ...content, seed: ['seed.kafka'] }), options, undefined, false);
+      const plan = planPreparation(toFile({ ...content, seed: ['seed.kafka'] }), options, undefined);
       return await executePreparation(
         { ...plan, previous },
         { service },
@@ -162,6 +162,7 @@ describe('a changed cluster file', () => {
           startWith: (_file, restart) => restart(),
           markApplied: async () => void calls.push('markApplied'),
         },
+        isPersistent: true,
         restart: createRestart('restart'),
         restartOnSamePorts: createRestart('restartOnSamePorts'),
         discardAndRestart: createRestart('discardAndRestart'),

@@ -1,7 +1,6 @@
 /**
- * Runs seeded sequences of commands, setting changes and faults on real brokers and files. A message is saved
- * once a stop or a reload has succeeded after it, or once a cluster on disk has acknowledged it. No later
- * step may lose it, and no deleted message may return. Each sequence starts with empty storage.
+ * Runs seeded sequences of commands, setting changes and faults on real brokers and files. No step
+ * may lose an acknowledged message, and no deleted message may return. Each sequence starts with empty storage.
  * `EDDY_SEED=N` selects other sequences.
  */
 import assert from 'node:assert/strict';
@@ -20,7 +19,7 @@ describe('sequences of the lifecycle', () => {
   const root = temporaryDirectory();
 
   for (let seed = firstSeed; seed < firstSeed + sequenceCount; seed++) {
-    it(`loses no saved message with seed ${seed}`, async () => {
+    it(`loses no acknowledged message with seed ${seed}`, async () => {
       const window = new TestWindow(root());
       const sequence = new Sequence(window, new LifecycleFaults(window, fileSystem), seededRandom(seed));
       try {
@@ -40,9 +39,8 @@ class Sequence {
   readonly #faults: LifecycleFaults;
   readonly #random: () => number;
   #messages: readonly string[] = [];
-  #savedCount = 0;
-  /** True if the last process could not save, so that its unsaved messages may be lost. */
-  #hasCrashed = false;
+  /** True if a fault has interrupted a deletion, so that all messages or none remain. */
+  #mayBeDeleted = false;
 
   constructor(window: TestWindow, faults: LifecycleFaults, random: () => number) {
     this.#window = window;
@@ -54,27 +52,21 @@ class Sequence {
     const window = this.#window;
     window.settings.brokers = this.#pick([1, 1, 3]);
     window.choices.brokers = 'keep';
-    // Most users never change the place, and a move pins the save.
-    const moveProbability = this.#pick([0, 0.4]);
+    if (this.#random() < 0.5) {
+      await window.saveAsEarlierVersion('saved');
+      this.#messages = ['0:saved'];
+    }
     for (let step = 0; step < stepCount; step++) {
       if (window.isRunning) await this.#check();
       // A cluster that has not changed since its start must retain its messages too.
       if (window.isRunning && this.#random() < 0.7) await this.#publish();
-      this.#changeSettings(moveProbability);
+      if (this.#random() < 0.1) window.settings.brokers = this.#pick([1, 2, 3]);
       await this.#runStep();
     }
     await window.run('start');
     assert.ok(window.isRunning, 'the cluster starts when the faults have ended');
     await this.#check();
     await this.#publish();
-  }
-
-  #changeSettings(moveProbability: number): void {
-    const { settings, choices } = this.#window;
-    if (this.#random() < moveProbability) settings.place = settings.place === 'disk' ? 'memory' : 'disk';
-    if (this.#random() < 0.1) settings.brokers = this.#pick([1, 2, 3]);
-    // Both places have data only after an interrupted move, and then either copy must be complete.
-    choices.data = this.#pick(['memory', 'disk']);
   }
 
   async #runStep(): Promise<void> {
@@ -88,21 +80,15 @@ class Sequence {
     const { state } = window.lifecycle;
     const run = () => (command === 'reload' ? window.reload() : window.run(command));
     const shown = await this.#runWithFault(fault, run);
-    this.history.push(
-      `${state}, ${command} to ${window.settings.place}, fault: ${fault}: ${shown.join('; ')}`,
-    );
-    if (command === 'discardAndRestart' && state === 'inMemory') this.#recordDeletion(fault);
-    else if (fault === 'kill' || shown.includes('notSaved')) this.#hasCrashed = true;
-    else if (state === 'inMemory' && !shown.includes('stop anyway')) this.#savedCount = this.#messages.length;
+    this.history.push(`${state}, ${command}, fault: ${fault}: ${shown.join('; ')}`);
+    if (command === 'discardAndRestart') this.#recordDeletion(fault);
     if (fault === 'none' && (command === 'start' || command === 'restart'))
-      assert.equal(window.lifecycle.state, window.settings.place === 'disk' ? 'onDisk' : 'inMemory');
+      assert.equal(window.lifecycle.state, 'onDisk');
     if (fault === 'none' && command === 'stop') assert.deepEqual([window.isRunning, shown], [false, []]);
   }
 
   #recordDeletion(fault: string): void {
-    this.#savedCount = 0;
-    // A kill can come before the deletion.
-    if (fault === 'kill') this.#hasCrashed = true;
+    if (fault === 'kill' || fault === 'close') this.#mayBeDeleted = true;
     else this.#messages = [];
   }
 
@@ -116,22 +102,19 @@ class Sequence {
   }
 
   async #check(): Promise<void> {
-    const { client, lifecycle } = this.#window;
+    const { client } = this.#window;
     const found = (await client.topics()).length === 0 ? [] : await client.read('orders');
-    const expectedCount = this.#hasCrashed ? Math.max(this.#savedCount, found.length) : this.#messages.length;
-    assert.deepEqual(found, this.#messages.slice(0, expectedCount));
+    if (found.length > 0 || !this.#mayBeDeleted) assert.deepEqual(found, this.#messages);
     this.#messages = found;
-    this.#hasCrashed = false;
-    if (lifecycle.state === 'onDisk') this.#savedCount = found.length;
+    this.#mayBeDeleted = false;
   }
 
   async #publish(): Promise<void> {
-    const { client, lifecycle } = this.#window;
+    const { client } = this.#window;
     if ((await client.topics()).length === 0) await client.createTopic('orders', {});
     const value = `step-${this.history.length}`;
     await client.produce('orders', [value]);
     this.#messages = [...this.#messages, `${this.#messages.length}:${value}`];
-    if (lifecycle.state === 'onDisk') this.#savedCount = this.#messages.length;
   }
 
   #pick<const Item>(items: readonly Item[]): Item {

@@ -16,23 +16,22 @@ import {
 } from '../../../../../src/services/clusters/embedded/dataPaths.ts';
 import { EmbeddedCluster } from '../../../../../src/services/clusters/embedded/embeddedCluster.ts';
 import type {
+  DataPlace,
   LifecycleHost,
+  LifecycleNotice,
   PlanRequest,
 } from '../../../../../src/services/clusters/embedded/lifecycleHost.ts';
 import type { LifecycleCommand } from '../../../../../src/services/clusters/embedded/lifecycleTable.ts';
 import { RunTracker } from '../../../../../src/services/clusters/embedded/runTracker.ts';
-import type { DataPlace } from '../../../../../src/services/clusters/embedded/savedDataStore.ts';
 import type { WorkerLike } from '../../../../../src/services/threads/controlChannel.ts';
 import { RawClient } from '../../../../storedData/rawClient.ts';
 
 export class TestWindow {
   readonly paths: ClusterDataPaths;
-  readonly settings = { place: 'memory' as DataPlace, brokers: 1, port: 0 };
+  readonly settings = { place: 'disk' as DataPlace, hasSelectedDisk: false, brokers: 1, port: 0 };
   /** The responses to the prompts. A missing one cancels. */
-  readonly choices: { data?: DataPlace; brokers?: 'keep' | 'delete'; partialSave?: boolean } = {};
+  readonly choices: { brokers?: 'keep' | 'delete' } = {};
   workspaceState = new Map<string, unknown>();
-  /** Runs after a start, where the editor runs the seed files. */
-  seed: (() => Promise<void>) | undefined;
   schemaRegistryPort: number | undefined;
   lifecycle: ClusterLifecycle;
   embedded!: EmbeddedCluster;
@@ -44,7 +43,7 @@ export class TestWindow {
   }
 
   get isRunning(): boolean {
-    return this.lifecycle.state === 'inMemory' || this.lifecycle.state === 'onDisk';
+    return this.lifecycle.state === 'temporary' || this.lifecycle.state === 'onDisk';
   }
 
   get client(): RawClient {
@@ -68,6 +67,16 @@ export class TestWindow {
     return [...(await this.run('close')), ...(await this.open())];
   }
 
+  /** Writes a save with one message in `orders`, as version 0.15 did. A snapshot has the same format. */
+  async saveAsEarlierVersion(value: string, path = this.paths.memoryFile): Promise<void> {
+    await this.run('start', { place: 'none' });
+    await this.client.createTopic('orders', {});
+    await this.client.produce('orders', [value]);
+    await this.client.commit('billing', 'orders', 1);
+    await this.embedded.manageData({ type: 'saveSnapshot', path });
+    await this.run('stop');
+  }
+
   #createLifecycle(): ClusterLifecycle {
     const onLog = (line: string, loss: unknown): void => {
       if (loss !== undefined) this.#shown.push(`lost: ${line}`);
@@ -87,22 +96,15 @@ export class TestWindow {
     };
     return {
       readConfiguredPlace: () => this.settings.place,
-      readConfiguredLimitBytes: () => 2 ** 30,
+      hasSelectedDisk: () => this.settings.hasSelectedDisk,
       readConfiguredBrokerCount: async () => this.settings.brokers,
       plan: async (request) => this.#plan(request),
-      launch: (_, start) => start().finally(this.seed),
+      launch: (_, start) => start(),
       attach: (servers) => show(`attach ${servers}`, undefined),
       showPortConflict: () => show('port conflict', undefined),
-      chooseData: () => show('choose data', this.choices.data),
       chooseBrokerCount: (stored, configured) =>
         show(`${stored} or ${configured} brokers`, this.choices.brokers),
-      confirmPartialSave: () => show('stop anyway', this.choices.partialSave === true),
-      notify: (notice) =>
-        void this.#shown.push(
-          Object.values(notice)
-            .join(' ')
-            .replace(/ \(.*\)$/, ''),
-        ),
+      notify: (notice) => void this.#shown.push(formatNotice(notice)),
       onDidChangeSavedData: () => {},
     };
   }
@@ -120,9 +122,16 @@ export class TestWindow {
       configs: { 'offsets.topic.num.partitions': '1' },
       topics: [],
     };
-    if (place === 'memory') return options;
+    if (place === 'none') return options;
     return { ...options, storage: { directory: this.paths.dataDirectory, flush: 'os' } };
   }
+}
+
+/** Omits the path at the end of a reason. */
+function formatNotice(notice: LifecycleNotice): string {
+  if (notice.kind === 'snapshotAdded') return `snapshotAdded ${notice.name}`;
+  const text = `${notice.kind} ${notice.reason.replace(/ \(.*\)$/, '')}`;
+  return notice.isStorageError ? `${text} [temporary]` : text;
 }
 
 export function createInlineWorker(): WorkerLike {

@@ -285,11 +285,6 @@ describe('a log on disk with a small cache', () => {
         stageRestore(options(), nodes, 'cluster'),
       );
     await restart(async () => {
-      await assert.rejects(
-        convertSavedData({ ...conversion, limitBytes: 1 }, () => {}),
-        /exceed the cluster's limit/,
-      );
-      assert.equal(existsSync(file), false);
       await convertSavedData(conversion, () => {});
     });
     assert.ok(statSync(file).size < model.sizeBytes * 1.5);

@@ -13,7 +13,7 @@ export const defaults: ClusterSettings = {
   defaultPartitions: 3,
   defaultReplicationFactor: 3,
   memoryLimit: 1024,
-  persistence: 'memory',
+  persistence: 'none',
   flush: 'os',
 };
 

@@ -125,7 +125,7 @@ describe('EmbeddedCluster', () => {
   it('moves from stopped to starting, running and stopped again', async () => {
     const { cluster, workers, states } = setup(replyNormally);
     assert.equal(cluster.state.kind, 'stopped');
-    assert.deepEqual(await cluster.start(options), { kind: 'running', isRestored: false });
+    assert.deepEqual(await cluster.start(options), { kind: 'running' });
     assert.deepEqual(cluster.bootstrapServers, ['127.0.0.1:9092', '127.0.0.1:9093']);
     await cluster.stop();
     assert.deepEqual(states, ['starting', 'running', 'stopped']);
@@ -150,7 +150,7 @@ describe('EmbeddedCluster', () => {
     await cluster.start(options);
     mock.timers.enable({ apis: ['setTimeout'] });
     try {
-      const stopped = cluster.stop(true);
+      const stopped = cluster.stop();
       for (let report = 0; report < 5; report++) {
         mock.timers.tick(3_999);
         workers[0]?.emit('message', { type: 'stopProgress' });
@@ -172,8 +172,8 @@ describe('EmbeddedCluster', () => {
         : replyNormally(message),
     );
     await cluster.start(options);
-    await cluster.stop(true);
-    assert.deepEqual(lines, ['The cluster did not stop cleanly, so recent data may not be saved: ENOSPC']);
+    await cluster.stop();
+    assert.deepEqual(lines, ['the cluster did not stop cleanly: ENOSPC']);
     assert.equal(workers[0]?.terminated, true);
   });
 
@@ -203,8 +203,12 @@ describe('EmbeddedCluster', () => {
 
   it('fails with the reason when the worker cannot start', async () => {
     const { cluster } = setup(({ id }) => ({ type: 'failed', id, code: 'INTERNAL', reason: 'no memory' }));
-    assert.deepEqual(await cluster.start(options), { kind: 'failed', reason: 'no memory' });
-    assert.deepEqual(cluster.state, { kind: 'failed', reason: 'no memory' });
+    assert.deepEqual(await cluster.start(options), {
+      kind: 'failed',
+      reason: 'no memory',
+      isStorageError: false,
+    });
+    assert.deepEqual(cluster.state, { kind: 'failed', reason: 'no memory', isStorageError: false });
   });
 
   const crashes: readonly (readonly [string, (worker: ScriptedWorker) => void, string])[] = [

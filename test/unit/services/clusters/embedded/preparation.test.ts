@@ -13,56 +13,37 @@ const stored = { applied: { content: previous }, topics: inMemory.topics };
 
 describe('planPreparation', () => {
   it('gives a new cluster the whole file', () => {
-    assert.deepEqual(planPreparation(file, inMemory, undefined, false), {
+    assert.deepEqual(planPreparation(file, inMemory, undefined), {
       file,
       fileToStore: file,
       previous: undefined,
       options: inMemory,
-      canLoseSeed: true,
     });
   });
 
-  it('does not seed a restored cluster again, but stores the names of its seed files', () => {
-    const plan = planPreparation(file, inMemory, stored, true);
+  it('does not seed a stored cluster again, but stores the names of its seed files', () => {
+    const plan = planPreparation(file, inMemory, stored);
     assert.deepEqual(plan.file.content.seed, []);
     assert.deepEqual(plan.fileToStore.content.seed, content.seed);
-    assert.equal(plan.canLoseSeed, false);
     assert.equal(plan.previous, previous);
   });
 
   it('stores the previous topics of a cluster on disk, so that a removed config stays pending', () => {
-    const plan = planPreparation(file, onDisk, stored, false);
+    const plan = planPreparation(file, onDisk, stored);
     assert.deepEqual(plan.fileToStore.content, { ...content, topics: previous.topics });
-    assert.deepEqual(plan.file, file);
-    assert.equal(plan.canLoseSeed, false);
   });
 
   it('remembers the applied topics while the file has none', () => {
     const topics = { orders: { configs: { 'retention.ms': 1 } } };
     const stored = { applied: { content: { topics } }, topics: [] };
-    const { fileToStore } = planPreparation({ ...file, content: { brokers: 3 } }, inMemory, stored, true);
+    const { fileToStore } = planPreparation({ ...file, content: { brokers: 3 } }, inMemory, stored);
     assert.deepEqual(fileToStore.content.topics, topics);
   });
 
   it('keeps the registry of a file with only disabledRules after a start with data', () => {
     const rules = { disabledRules: ['skipped-messages'] };
     const applied = { content: rules };
-    const { fileToStore } = planPreparation(
-      { ...file, content: rules },
-      inMemory,
-      { applied, topics: [] },
-      true,
-    );
+    const { fileToStore } = planPreparation({ ...file, content: rules }, inMemory, { applied, topics: [] });
     assert.equal(planStart(createStartSources(fileToStore.content)).options.schemaRegistryPort, 8081);
-  });
-
-  it('treats a cluster whose save was not restored as new, and creates the topics that its start omitted', () => {
-    const plan = planPreparation(file, { ...inMemory, topics: [] }, stored, false);
-    assert.equal(plan.previous, undefined);
-    assert.deepEqual(plan.fileToStore, file);
-    assert.deepEqual(
-      plan.options.topics.map(({ name }) => name),
-      ['orders'],
-    );
   });
 });

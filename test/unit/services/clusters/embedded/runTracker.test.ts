@@ -1,17 +1,13 @@
-/**
- * Tests restoring an in-memory cluster after its window closed. A snapshot's age comes from its file time.
- */
+/** Tests whether the cluster of the previous window starts again. */
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, renameSync, utimesSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { temporaryPath } from '../../../../../src/base/storedData/memoryFilePaths.ts';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { writeSaveSummary } from '../../../../../src/base/storedData/saveSummary.ts';
 import type { ServerOptions } from '../../../../../src/cluster/server/control.ts';
 import { resolveDataPaths } from '../../../../../src/services/clusters/embedded/dataPaths.ts';
 import { RunTracker } from '../../../../../src/services/clusters/embedded/runTracker.ts';
 import { temporaryDirectory } from '../../../cluster/server/storage/temporaryDirectory.ts';
 
-const hourSeconds = 60 * 60;
 const options: ServerOptions = {
   ports: [9092],
   autoCreateTopics: true,
@@ -19,75 +15,51 @@ const options: ServerOptions = {
   defaultReplicationFactor: 1,
   memoryLimitMebibytes: 1024,
   topics: [],
+  storage: { directory: 'cluster', flush: 'os' },
 };
 
 describe('RunTracker', () => {
   const root = temporaryDirectory();
-  const snapshotPath = (workspace: string): string =>
-    join(root(), workspace, 'eddy.eddy-kafka', 'memory', 'saved');
-  let workspaceState: Map<string, unknown>;
+  let tracker: RunTracker;
+  let directory: string;
 
-  beforeEach(() => {
-    workspaceState = new Map();
-  });
-
-  function createTracker(): RunTracker {
-    return new RunTracker(resolveDataPaths(dirname(dirname(snapshotPath('a')))), {
+  beforeEach(async () => {
+    const paths = resolveDataPaths(join(root(), 'workspace', 'eddy'));
+    const workspaceState = new Map<string, unknown>();
+    tracker = new RunTracker(paths, {
       get: <Value>(key: string) => workspaceState.get(key) as Value | undefined,
       update: async (key, value) => void workspaceState.set(key, value),
     });
-  }
-
-  function save(workspace: string, secondsAgo: number): void {
-    const modifiedAt = Date.now() / 1000 - secondsAgo;
-    mkdirSync(dirname(snapshotPath(workspace)), { recursive: true });
-    writeFileSync(snapshotPath(workspace), 'x');
-    utimesSync(snapshotPath(workspace), modifiedAt, modifiedAt);
-  }
+    directory = paths.dataDirectory;
+    mkdirSync(directory, { recursive: true });
+    await tracker.markRunning(options);
+  });
 
   it('resumes the cluster if the window reopens soon', async () => {
-    await createTracker().markRunning(options);
-    save('a', 5);
-    assert.deepEqual(await createTracker().findPrevious(), { kind: 'fresh', options });
+    writeSaveSummary(directory, { savedAtMs: Date.now(), cause: 'close' });
+    assert.deepEqual(await tracker.findPrevious(), options);
   });
 
-  it('resumes the cluster from a file that could not be renamed', async () => {
-    await createTracker().markRunning(options);
-    save('a', 5);
-    renameSync(snapshotPath('a'), `${snapshotPath('a')}.tmp`);
-    assert.deepEqual(await createTracker().findPrevious(), { kind: 'fresh', options });
+  it('forgets the cluster of a window that has closed long ago', async () => {
+    writeSaveSummary(directory, { savedAtMs: Date.now() - 3_600_000, cause: 'close' });
+    assert.equal(await tracker.findPrevious(), undefined);
+    writeSaveSummary(directory, { savedAtMs: Date.now(), cause: 'close' });
+    assert.equal(await tracker.findPrevious(), undefined);
   });
 
-  it('keeps an older snapshot without resuming the cluster', async () => {
-    await createTracker().markRunning(options);
-    save('a', hourSeconds);
-    assert.deepEqual(await createTracker().findPrevious(), { kind: 'none' });
-    assert.ok(existsSync(snapshotPath('a')));
-    assert.deepEqual(await createTracker().findPrevious(), { kind: 'none' });
+  it('does not resume a cluster that the user has stopped', async () => {
+    writeSaveSummary(directory, { savedAtMs: Date.now(), cause: 'stop' });
+    assert.equal(await tracker.findPrevious(), undefined);
   });
 
-  it('reports the cluster as lost only if its process died before saving it', async () => {
-    mkdirSync(dirname(snapshotPath('a')), { recursive: true });
-    await createTracker().markRunning(options);
-    assert.deepEqual(await createTracker().findPrevious(), { kind: 'none' });
-    await createTracker().markRunning(options);
-    writeFileSync(join(dirname(snapshotPath('a')), '.lock'), '999999999 - -');
-    assert.deepEqual(await createTracker().findPrevious(), { kind: 'lost' });
-    assert.deepEqual(await createTracker().findPrevious(), { kind: 'none' });
-    await createTracker().markRunning(options);
-    await createTracker().markEnded();
-    assert.deepEqual(await createTracker().findPrevious(), { kind: 'none' });
-  });
-
-  it('reports a crash during a save, if the previous save is from a stop', async () => {
-    const directory = dirname(snapshotPath('a'));
-    save('a', hourSeconds);
-    writeSaveSummary(directory, { savedAtMs: Date.now() - hourSeconds * 1000, cause: 'stop' });
-    await createTracker().markRunning(options);
-    const startedAt = new Date(Date.now() - 60_000);
+  it('resumes the cluster after a crash', async () => {
     writeFileSync(join(directory, '.lock'), '999999999 - -');
-    utimesSync(join(directory, '.lock'), startedAt, startedAt);
-    writeFileSync(temporaryPath(snapshotPath('a')), 'part');
-    assert.deepEqual(await createTracker().findPrevious(), { kind: 'lost' });
+    assert.deepEqual(await tracker.findPrevious(), options);
+  });
+
+  it('resumes the cluster that the previous extension host is still stopping', async () => {
+    writeSaveSummary(directory, { savedAtMs: 0, cause: 'close' });
+    writeFileSync(join(directory, '.lock'), `${process.ppid} - -`);
+    assert.deepEqual(await tracker.findPrevious(), options);
   });
 });

@@ -42,7 +42,7 @@ describe('server options', () => {
       defaultPartitions: anything,
       defaultReplicationFactor: anything,
       memoryLimit: anything,
-      persistence: fc.constantFrom('memory' as const, 'workspace' as const),
+      persistence: fc.constantFrom('none' as const, 'workspace' as const),
       flush: fc.constantFrom('os' as const, 'always' as const),
     });
     await fc.assert(
@@ -58,7 +58,7 @@ describe('server options', () => {
     );
   });
 
-  it('enables persistence and fsync only when they are configured', () => {
+  it('stores the data unless persistence is none, and enables fsync only when it is configured', () => {
     assert.equal(toServerOptions(defaults, directory).storage, undefined);
     const persistent = { ...defaults, persistence: 'workspace' } as const;
     assert.deepEqual(toServerOptions(persistent, directory).storage, {
@@ -73,7 +73,7 @@ describe('server options', () => {
       limitMebibytes: undefined,
     });
     const invalid = { ...persistent, persistence: 'disk', flush: 7 } as unknown as typeof persistent;
-    assert.equal(toServerOptions(invalid, directory).storage, undefined);
+    assert.equal(toServerOptions(invalid, directory).storage?.flush, 'os');
   });
 
   it('tries well-known alternative ports before random ones', () => {

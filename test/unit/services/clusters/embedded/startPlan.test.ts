@@ -112,11 +112,8 @@ describe('planStart', () => {
     const previous = planStart(sources(file, { persistence: 'workspace' })).options;
     const { options } = planStart(sources({ brokers: 5, port: 1234, configs: { a: 1 } }), previous);
     assert.deepEqual([options.ports, options.storage], [[9192, 9193], undefined]);
-    const moved = planStart(sources(undefined, { persistence: 'workspace' }), {
-      ...options,
-      memoryFile: 'a',
-    });
-    assert.deepEqual([moved.options.storage, moved.options.memoryFile], [previous.storage, undefined]);
+    const stored = planStart(sources(undefined, { persistence: 'workspace' }), options);
+    assert.deepEqual(stored.options.storage, previous.storage);
     assert.deepEqual(options.configs, { a: '1' });
   });
 

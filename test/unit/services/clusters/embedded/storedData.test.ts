@@ -1,4 +1,4 @@
-/** Tests the detection of stored data, of its user, and of the cluster file that it has applied. */
+/** Tests the detection of stored data and of its user. */
 import assert from 'node:assert/strict';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -11,12 +11,8 @@ import {
 import {
   hasStoredData,
   isStoredDataInUse,
-  readStoredAppliedFile,
 } from '../../../../../src/services/clusters/embedded/storedData.ts';
-import { writeAppliedFile } from '../../../../../src/services/project/appliedFile.ts';
 import { temporaryDirectory } from '../../../cluster/server/storage/temporaryDirectory.ts';
-
-const applied = { content: { brokers: 2 } };
 
 async function createFile(path: string, text = ''): Promise<void> {
   await mkdir(dirname(path), { recursive: true });
@@ -32,33 +28,19 @@ describe('stored data', () => {
     paths = resolveDataPaths(join(directory(), 'workspace', 'eddy'));
   });
 
-  it('ignores the applied file of an in-memory cluster that has no save', async () => {
-    await writeAppliedFile(dirname(paths.memoryFile), applied);
-    assert.equal(hasStoredData(paths), false);
-    assert.equal(await isStoredDataInUse(paths), false);
-    assert.equal(await readStoredAppliedFile(paths, 'memory'), undefined);
+  it('finds nothing in a new workspace', async () => {
+    assert.deepEqual([hasStoredData(paths), await isStoredDataInUse(paths)], [false, false]);
   });
 
-  it('counts a save that was not renamed as data', async () => {
-    await writeAppliedFile(dirname(paths.memoryFile), applied);
+  it('finds the save of an earlier version, and the process that holds its lock', async () => {
     await createFile(temporaryPath(paths.memoryFile));
-    assert.equal(hasStoredData(paths), true);
-    assert.deepEqual(await readStoredAppliedFile(paths, 'memory'), applied);
-  });
-
-  it('expects a save from another process that holds the lock', async () => {
-    await writeAppliedFile(dirname(paths.memoryFile), applied);
+    assert.deepEqual([hasStoredData(paths), await isStoredDataInUse(paths)], [true, false]);
     await lockMemory();
     assert.equal(await isStoredDataInUse(paths), true);
-    assert.deepEqual(await readStoredAppliedFile(paths, 'memory'), applied);
   });
 
-  it('finds a cluster on disk, its lock and its own applied file', async () => {
-    await writeAppliedFile(paths.dataDirectory, applied);
-    assert.equal(hasStoredData(paths), true);
-    assert.deepEqual(await readStoredAppliedFile(paths, 'disk'), applied);
-    assert.equal(await readStoredAppliedFile(paths, 'memory'), undefined);
+  it('finds a cluster on disk and its lock', async () => {
     await createFile(join(paths.dataDirectory, lockFileName));
-    assert.equal(await isStoredDataInUse(paths), true);
+    assert.deepEqual([hasStoredData(paths), await isStoredDataInUse(paths)], [true, true]);
   });
 });
