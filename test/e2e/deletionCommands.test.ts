@@ -143,9 +143,9 @@ describe('the commands that delete', function () {
   });
 
   // @checks eddy.cluster.discardAndStop
-  it('deletes the in-memory data and stops, but not after Cancel', async () => {
+  it('deletes the data and stops, but not after Cancel', async () => {
     await cancelAndConfirm(
-      () => runCommand(editor.page, 'Eddy: Delete In-Memory Data and Stop'),
+      () => runCommand(editor.page, 'Eddy: Delete Data and Stop'),
       'Delete and Stop',
       async () => assert.deepEqual(await listTopics(), ['orders']),
     );

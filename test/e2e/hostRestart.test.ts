@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { lockFileName, readLockHolder } from '../../src/base/storedData/lockHolder.ts';
-import { readSaveSummary } from '../../src/base/storedData/saveSummary.ts';
 import { waitForEqual } from '../browser/reach.ts';
 import { fillValue, readValue } from '../browser/valueEditor.ts';
 import { eventually } from '../conformance/support.ts';
@@ -32,7 +31,6 @@ describe('a restart of the extension host', function () {
   let page: Page;
   let dashboard: FrameLocator;
   let client: RawClient;
-  let publishedAtMs: number;
 
   const tab = (name: string): Locator => page.locator('.tab', { hasText: name });
   const openView = (name: string): Promise<void> => dashboard.getByRole('tab', { name }).click();
@@ -46,28 +44,27 @@ describe('a restart of the extension host', function () {
     page.locator(`.tab[data-resource-name="${panelId}"]`).waitFor({ state: 'detached' });
 
   async function findHostProcessId(): Promise<number> {
-    const [lockFile = ''] = findStored(`memory/${lockFileName}`);
+    const [lockFile = ''] = findStored(`cluster/${lockFileName}`);
     const holder = await readLockHolder(lockFile);
     assert.ok(holder !== undefined);
     return holder.pid;
   }
 
-  async function startCluster(): Promise<void> {
-    await runCommand(page, 'Eddy: Start Cluster');
+  async function waitForNewHost(previousId: number): Promise<void> {
+    await eventually(
+      'the new host',
+      async () => (await findHostProcessId()) !== previousId || undefined,
+      90_000,
+    );
     await page.getByRole('button', { name: '1 of 1 brokers running' }).waitFor();
     await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
   }
 
-  /** Resolves when the new host has activated Eddy. */
+  /** Resolves when the new host has started the cluster. */
   async function crashHost(): Promise<void> {
-    process.kill(await findHostProcessId(), 'SIGKILL');
-    await page.getByRole('treeitem', { name: /^Data from/ }).waitFor();
-  }
-
-  async function isMessageSaved(): Promise<boolean> {
-    const [directory = ''] = findStored('memory');
-    const summary = await readSaveSummary(directory);
-    return summary !== undefined && summary.savedAtMs > publishedAtMs;
+    const processId = await findHostProcessId();
+    process.kill(processId, 'SIGKILL');
+    await waitForNewHost(processId);
   }
 
   async function assertOneDashboardWithDraft(): Promise<void> {
@@ -86,7 +83,6 @@ describe('a restart of the extension host', function () {
     client = new RawClient(port);
     await client.createTopic(topic, {});
     await client.produce(topic, ['before the crash']);
-    publishedAtMs = Date.now();
     await page.locator('.pane-header', { hasText: 'Learn' }).click();
     await learnFrame(page).locator('.lessons').waitFor();
     await runCommand(page, 'Eddy: Open Dashboard');
@@ -103,7 +99,6 @@ describe('a restart of the extension host', function () {
   after(() => workbench?.close());
 
   it('shows the offline state, and replaces the tab in its place with the latest draft', async () => {
-    await eventually('the automatic save', isMessageSaved, 90_000);
     const layout = await readLayout();
     const panelId = await readPanelId();
     const processId = await findHostProcessId();
@@ -118,13 +113,16 @@ describe('a restart of the extension host', function () {
       process.kill(processId, 'SIGKILL');
     }
     await waitUntilClosed(panelId);
+    await waitForNewHost(processId);
     await assertOneDashboardWithDraft();
     await waitForEqual(readLayout, layout);
     await page.locator('.editor-group-container.active .monaco-editor.focused').waitFor();
   });
 
   it('connects Learn to the new host', async () => {
-    await learnFrame(page).getByRole('button', { name: 'Start cluster' }).waitFor();
+    await runCommand(page, 'Eddy: Stop Cluster');
+    await learnFrame(page).getByRole('button', { name: 'Start cluster' }).click();
+    await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
   });
 
   it('responds to the ping of an idle page', async () => {
@@ -137,8 +135,7 @@ describe('a restart of the extension host', function () {
     assert.equal(await dashboard.locator('#panel.offline').count(), 0);
   });
 
-  it('has the messages of the automatic save, and shows new ones', async () => {
-    await startCluster();
+  it('has the earlier messages, and shows new ones', async () => {
     await openView('Messages');
     await message('before the crash').waitFor();
     await client.produce(topic, ['after the crash']);

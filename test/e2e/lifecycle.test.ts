@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { globSync, writeFileSync } from 'node:fs';
+import { globSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
@@ -85,28 +85,37 @@ describe('lifecycle of the embedded cluster', function () {
     await assertContinues();
   });
 
-  it('resumes a cluster in memory after a reload', async () => {
+  it('resumes the cluster after a reload', async () => {
     await waitForStop(() => runCommand(page, 'Developer: Reload Window'));
     await assertContinues();
   });
 
-  it('keeps the data at Enter in the dialog of Delete In-Memory Data', async () => {
-    await runSubmenuItem(page, 'Embedded cluster', 'Reset and Snapshots', 'Delete In-Memory Data and Stop');
+  it('keeps the data at Enter in the dialog of Delete Data and Stop', async () => {
+    await runSubmenuItem(page, 'Embedded cluster', 'Reset and Snapshots', 'Delete Data and Stop');
     await pressEnter('Delete the data of the embedded cluster?', 'delete-running');
     await assertContinues();
   });
 
-  it('moves the data to disk when persistence is turned on', async () => {
-    changeSettings({ 'eddy.cluster.persistence': 'workspace' });
-    await waitForStop(() => toast('move its data to disk').getByRole('button', { name: 'Restart' }).click());
-    await assertContinues();
-    const storage = join(workbench.root, 'user-data', 'User', 'workspaceStorage');
-    assert.equal(globSync(`*/*/cluster/node-1/${topic}-0`, { cwd: storage }).length, 1);
-    assert.deepEqual(globSync('*/*/memory/saved', { cwd: storage }), []);
-  });
-
-  it('resumes a cluster on disk after a reload', async () => {
-    await waitForStop(() => runCommand(page, 'Developer: Reload Window'));
+  it('offers a temporary cluster if the storage is unusable, and confirms its loss', async () => {
+    await application.stop();
+    await stopCluster(page);
+    const [directory = ''] = globSync(join(workbench.root, 'user-data/User/workspaceStorage/*/*/cluster'));
+    renameSync(directory, `${directory}.hidden`);
+    writeFileSync(directory, '');
+    await runCommand(page, 'Eddy: Start Cluster');
+    await row('Start Temporary Cluster').waitFor();
+    await capture('storage-error');
+    await toast('Could not start').getByRole('button', { name: 'Start Temporary Cluster' }).click();
+    await row(/^Embedded cluster · lost on reload/).waitFor();
+    assert.equal((await new RawClient(port).topics()).includes(topic), false);
+    await runCommand(page, 'Eddy: Stop Cluster');
+    await pressEnter('Delete the data of the embedded cluster?', 'temporary');
+    rmSync(directory);
+    renameSync(`${directory}.hidden`, directory);
+    await runCommand(page, 'Eddy: Restart Cluster');
+    await page.getByRole('dialog').getByRole('button', { name: 'Delete and Restart' }).click();
+    await row(new RegExp(`${topic}.* · ${application.messageCount} messages`)).waitFor();
+    await application.start();
     await assertContinues();
   });
 
@@ -129,7 +138,7 @@ describe('lifecycle of the embedded cluster', function () {
 
   it('keeps the data at Enter in the dialog of Delete Stored Data', async () => {
     await stopCluster(page);
-    await row(`On disk · 1 topic · ${application.messageCount} messages`).waitFor();
+    await row(`Saved · 1 topic · ${application.messageCount} messages`).waitFor();
     await selectRow('Delete Stored Data');
     await pressEnter('Delete all stored data of the embedded cluster?', 'delete-stored');
     await selectRow('Start Cluster');
@@ -138,8 +147,8 @@ describe('lifecycle of the embedded cluster', function () {
 
   it('keeps running at Cancel, and keeps the data at Enter, if the number of brokers has changed', async () => {
     // The notification for the persistence shows that the extension has received both settings.
-    changeSettings({ 'eddy.cluster.persistence': 'memory', 'eddy.cluster.brokers': 2 });
-    await toast('from disk to memory').waitFor();
+    changeSettings({ 'eddy.cluster.persistence': 'none', 'eddy.cluster.brokers': 2 });
+    await toast('make it temporary').waitFor();
     await runCommand(page, 'Eddy: Restart Cluster');
     await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
     await assertContinues();

@@ -185,7 +185,7 @@ describe('the commands of findings and of the cluster file', function () {
 
   // @checks eddy.cluster.discardAndRestart
   it('restarts without data only after confirmation, and keeps the registry although a rule is off', async () => {
-    await cancelAndReopen('Eddy: Delete In-Memory Data and Restart');
+    await cancelAndReopen('Eddy: Delete Data and Restart');
     await closeDialog(editor.page, 'Delete and Restart');
     await waitForMatch(() => readRows(editor.page), /^Topics\s*0/m);
     assert.deepEqual(await listTopics(), []);

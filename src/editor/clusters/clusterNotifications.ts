@@ -1,9 +1,9 @@
-/** Notifications for an embedded cluster that fails to start or stops unexpectedly. */
+/** Notifications for an embedded cluster that fails to start, stops unexpectedly or is restored. */
 
 import * as vscode from 'vscode';
 import type { LifecycleNotice } from '../../services/clusters/embedded/lifecycleHost.ts';
 import { runCommand } from '../commands/runCommand.ts';
-import { showNotice } from '../common/showNotice.ts';
+import { showNotice, showStatus } from '../common/showNotice.ts';
 
 export async function notifyLifecycle(
   notice: LifecycleNotice,
@@ -65,6 +65,10 @@ function describeExit(reason: string, isPersistent: boolean): string {
     'The Kafka cluster stopped unexpectedly: {0}. Its topics and messages are lost.',
     reason,
   );
+}
+
+export function notifyRestored(): void {
+  showStatus(vscode.l10n.t('Kafka cluster restored'));
 }
 
 export function notifySeedInterrupted(): void {

@@ -35,7 +35,7 @@ import type { LoadedClusterFile } from '../../services/project/loadClusterFile.t
 import { withStartupMarker } from '../../services/project/startupMarker.ts';
 import { createClusterWorker } from '../../services/threads/controlChannel.ts';
 import type { ClusterConnection } from '../commands/clusterConnection.ts';
-import { notifyLifecycle } from './clusterNotifications.ts';
+import { notifyLifecycle, notifyRestored } from './clusterNotifications.ts';
 import { ClusterProject, type ClusterProjectDependencies } from './clusterProject.ts';
 import { createConnection, getConnectionKey, localProfile } from './createConnection.ts';
 import { EvictionNotifier } from './evictionNotifier.ts';
@@ -110,7 +110,7 @@ export class LocalCluster implements vscode.Disposable {
       return { kind: 'attached', ...cluster, services: this.#attachedControl, savedData };
     }
     if (state.kind === 'stopped') {
-      // The rows of the saved data promise that the next start restores it.
+      // Its rows promise that the next start restores the saved data.
       return { ...state, ...(readConfiguredPlace() === 'disk' && { savedData }), conflict: this.#conflict };
     }
     return state.kind === 'running' ? { ...state, bootstrapServers, isTemporary: !this.isPersistent } : state;
@@ -320,6 +320,7 @@ export class LocalCluster implements vscode.Disposable {
     const elapsedMs = Math.round(performance.now() - startMs);
     this.#log.info(`cluster started in ${elapsedMs} ms at ${this.#embedded.bootstrapServers.join(',')}`);
     void this.#storageWarnings.notify();
+    if (this.isPersistent && this.#lifecycle.savedData !== undefined) notifyRestored();
     await this.project.prepare(options, this.connection);
     void this.#offerOtherRegistryPort();
     void this.#afterConflict?.();

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import type { Memento, SecretStorage } from 'vscode';
+import { writeSaveSummary } from '../../../../src/base/storedData/saveSummary.ts';
 import { resolveDataPaths } from '../../../../src/services/clusters/embedded/dataPaths.ts';
 import { RunTracker } from '../../../../src/services/clusters/embedded/runTracker.ts';
 import { Activities } from '../../../../src/services/clusters/live/activities.ts';
@@ -31,9 +32,10 @@ describe('editor state of earlier versions', () => {
 
   it('finds the in-memory cluster that ran before the update', async () => {
     unpack('format-1-memory', join(directory(), 'memory'));
+    writeSaveSummary(join(directory(), 'memory'), { savedAtMs: Date.now(), cause: 'close' });
     const tracker = new RunTracker(resolveDataPaths(directory()), createMemento(workspaceState));
     const options = workspaceState['eddy.cluster.inMemory'];
-    assert.deepEqual(await tracker.findPrevious(), { kind: 'fresh', options });
+    assert.deepEqual(await tracker.findPrevious(), options);
   });
 
   it('lists the activities that the update stopped', () => {

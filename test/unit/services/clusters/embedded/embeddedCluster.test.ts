@@ -227,7 +227,7 @@ describe('EmbeddedCluster', () => {
       const [worker] = workers;
       assert.ok(worker);
       crash(worker);
-      assert.deepEqual(cluster.state, { kind: 'failed', reason });
+      assert.deepEqual(cluster.state, { kind: 'failed', reason, isStorageError: false });
       assert.equal((await cluster.start(options)).kind, 'running');
       assert.equal(workers.length, 2);
     });
