@@ -72,11 +72,9 @@ async function checkLauncher(): Promise<void> {
 }
 
 async function checkDisk(): Promise<void> {
-  await restartWith({ persistence: 'workspace' });
   const value = await publish();
   await executeCommand('eddy.cluster.stop');
   await assert.rejects(probeTls(), { code: 'ECONNREFUSED' }, 'the cluster has not stopped');
-  // A cluster in memory also survives a restart, but has no segment files.
   const segments = readProfileFiles(`User/workspaceStorage/*/${extensionId}/cluster/**/*.log`);
   assert.ok(segments.includes(value), 'no segment file contains the message');
   await executeCommand('eddy.cluster.start');

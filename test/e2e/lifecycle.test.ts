@@ -9,6 +9,7 @@ import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
+import { lockFileName, readLockHolder } from '../../src/base/storedData/lockHolder.ts';
 import { RegistryClient } from '../../src/client/schemas/registryClient.ts';
 import { withDeadline } from '../conformance/deadline.ts';
 import { eventually } from '../conformance/support.ts';
@@ -37,15 +38,19 @@ describe('lifecycle of the embedded cluster', function () {
   let workbench: Workbench;
   let page: Page;
   let port: number;
+  let registryPort: number;
   let application: BillingApplication;
 
   const row = (name: string | RegExp): Locator => page.getByRole('treeitem', { name });
   const toast = (hasText: string): Locator => page.locator('.notification-toast', { hasText });
-  const openRegistry = (): RegistryClient => new RegistryClient({ url: `http://127.0.0.1:${port + 3}` });
+  const findStored = (path: string): readonly string[] =>
+    globSync(join(workbench.root, 'user-data/User/workspaceStorage/*/*', path));
+  const openRegistry = (): RegistryClient => new RegistryClient({ url: `http://127.0.0.1:${registryPort}` });
 
   before('start a cluster and an application', async () => {
-    port = await findFreePortRange(4);
-    const settings = { 'eddy.cluster.port': port, 'eddy.cluster.schemaRegistry.port': port + 3 };
+    port = await findFreePortRange(5);
+    registryPort = port + 3;
+    const settings = { 'eddy.cluster.port': port, 'eddy.cluster.schemaRegistry.port': registryPort };
     workbench = await openWorkbench(settings, 'orders.kafka', { files: { [settingsFile]: '{}' } });
     ({ page } = workbench);
     await page.setViewportSize({ width: 1366, height: 768 });
@@ -96,26 +101,9 @@ describe('lifecycle of the embedded cluster', function () {
     await assertContinues();
   });
 
-  it('offers a temporary cluster if the storage is unusable, and confirms its loss', async () => {
-    await application.stop();
-    await stopCluster(page);
-    const [directory = ''] = globSync(join(workbench.root, 'user-data/User/workspaceStorage/*/*/cluster'));
-    renameSync(directory, `${directory}.hidden`);
-    writeFileSync(directory, '');
-    await runCommand(page, 'Eddy: Start Cluster');
-    await row('Start Temporary Cluster').waitFor();
-    await capture('storage-error');
-    await toast('Could not start').getByRole('button', { name: 'Start Temporary Cluster' }).click();
-    await row(/^Embedded cluster · lost on reload/).waitFor();
-    assert.equal((await new RawClient(port).topics()).includes(topic), false);
-    await runCommand(page, 'Eddy: Stop Cluster');
-    await pressEnter('Delete the data of the embedded cluster?', 'temporary');
-    rmSync(directory);
-    renameSync(`${directory}.hidden`, directory);
-    await runCommand(page, 'Eddy: Restart Cluster');
-    await page.getByRole('dialog').getByRole('button', { name: 'Delete and Restart' }).click();
-    await row(new RegExp(`${topic}.* · ${application.messageCount} messages`)).waitFor();
-    await application.start();
+  it('starts again after a crash of the extension host, and the application continues', async () => {
+    const holder = await readLockHolder(findStored(`cluster/${lockFileName}`)[0] ?? '');
+    await waitForStop(async () => void process.kill(holder?.pid ?? assert.fail('no lock'), 'SIGKILL'));
     await assertContinues();
   });
 
@@ -146,20 +134,43 @@ describe('lifecycle of the embedded cluster', function () {
   });
 
   it('keeps running at Cancel, and keeps the data at Enter, if the number of brokers has changed', async () => {
-    // The notification for the persistence shows that the extension has received both settings.
-    changeSettings({ 'eddy.cluster.persistence': 'none', 'eddy.cluster.brokers': 2 });
-    await toast('make it temporary').waitFor();
+    // The notification for the registry shows that the extension has received both settings.
+    changeSettings({ 'eddy.cluster.schemaRegistry.port': port + 4, 'eddy.cluster.brokers': 2 });
+    await toast('The schema registry port takes effect').waitFor();
     await runCommand(page, 'Eddy: Restart Cluster');
     await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
     await assertContinues();
     await runCommand(page, 'Eddy: Restart Cluster');
     await waitForStop(() => pressEnter('of the embedded cluster has changed from 3 to 2.', 'brokers'));
+    registryPort = port + 4;
     await assertContinues();
+  });
+
+  it('offers a temporary cluster if the storage is unusable, and confirms its loss', async () => {
+    await application.stop();
+    await stopCluster(page);
+    const [directory = ''] = findStored('cluster');
+    renameSync(directory, `${directory}.hidden`);
+    writeFileSync(directory, '');
+    await runCommand(page, 'Eddy: Start Cluster');
+    await row('Start Temporary Cluster').waitFor();
+    await capture('storage-error');
+    await toast('Could not start').getByRole('button', { name: 'Start Temporary Cluster' }).click();
+    await row(/^Embedded cluster · lost on reload/).waitFor();
+    assert.equal((await new RawClient(port).topics()).includes(topic), false);
+    await runCommand(page, 'Eddy: Stop Cluster');
+    await pressEnter('Delete the data of the embedded cluster?', 'temporary');
+    rmSync(directory);
+    renameSync(`${directory}.hidden`, directory);
+    await runCommand(page, 'Eddy: Restart Cluster');
+    await page.getByRole('dialog').getByRole('button', { name: 'Delete and Restart' }).click();
+    await pressEnter('has changed from 3 to 2.', 'brokers');
+    await row(/^Embedded cluster · 127/).waitFor();
+    assert.ok((await new RawClient(port).topics()).includes(topic));
   });
 
   // @checks eddy.cluster.deleteData
   it('deletes the stored data on request', async () => {
-    await application.stop();
     await stopCluster(page);
     await selectRow('Delete Stored Data');
     await page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();

@@ -32,42 +32,36 @@ describe('VS Code window', function () {
     workbench = undefined;
   });
 
-  for (const [clusterKind, persistence] of [
-    ['persistent cluster', 'workspace'],
-    ['in-memory cluster', 'memory'],
-  ] as const) {
-    it(`takes over its ${clusterKind} from the previous extension host after a lost connection`, async () => {
-      const port = await findFreePortRange(1);
-      const cluster = { 'eddy.cluster.port': port, 'eddy.cluster.brokers': 1 };
-      const settings = { ...cluster, 'eddy.cluster.persistence': persistence };
-      workbench = await openWorkbench(settings, 'orders.kafka', { graceSeconds: 600 });
-      const { page, browser, root } = workbench;
-      await openEddy(page);
-      await startEmptyButton(page).click();
-      await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
-      execFileSync(process.execPath, [cli, 'publish', topic, '--bootstrap-servers', `127.0.0.1:${port}`], {
-        input: 'x\n',
-      });
-      await page.getByRole('treeitem', { name: topic }).waitFor();
-      const address = page.url();
-      // After a crash, the extension host keeps running and waits for its window to reconnect.
-      void (await page.context().newCDPSession(page)).send('Page.crash').catch(() => {});
-      await page.waitForEvent('crash');
-      const newPage = await openPage(browser);
-      workbench = { ...workbench, page: newPage };
-      await newPage.goto(address);
-      await openEddy(newPage);
-      // The new browser profile has no workspace state, so the cluster does not resume automatically.
-      await runCommand(newPage, 'Eddy: Start Cluster');
-      await newPage.getByRole('treeitem', { name: /^Embedded cluster/ }).waitFor();
-      await newPage.getByRole('treeitem', { name: topic }).waitFor();
-      const storageFolders = readdirSync(join(root, 'user-data', 'User', 'workspaceStorage'));
-      assert.ok(
-        storageFolders.some((name) => name.endsWith('-1')),
-        `VS Code reused the storage folder: ${storageFolders}`,
-      );
+  it('takes over its cluster from the previous extension host after a lost connection', async () => {
+    const port = await findFreePortRange(1);
+    const settings = { 'eddy.cluster.port': port, 'eddy.cluster.brokers': 1 };
+    workbench = await openWorkbench(settings, 'orders.kafka', { graceSeconds: 600 });
+    const { page, browser, root } = workbench;
+    await openEddy(page);
+    await startEmptyButton(page).click();
+    await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
+    execFileSync(process.execPath, [cli, 'publish', topic, '--bootstrap-servers', `127.0.0.1:${port}`], {
+      input: 'x\n',
     });
-  }
+    await page.getByRole('treeitem', { name: topic }).waitFor();
+    const address = page.url();
+    // After a crash, the extension host keeps running and waits for its window to reconnect.
+    void (await page.context().newCDPSession(page)).send('Page.crash').catch(() => {});
+    await page.waitForEvent('crash');
+    const newPage = await openPage(browser);
+    workbench = { ...workbench, page: newPage };
+    await newPage.goto(address);
+    await openEddy(newPage);
+    // The new browser profile has no workspace state, so the cluster does not resume automatically.
+    await runCommand(newPage, 'Eddy: Start Cluster');
+    await newPage.getByRole('treeitem', { name: /^Embedded cluster/ }).waitFor();
+    await newPage.getByRole('treeitem', { name: topic }).waitFor();
+    const storageFolders = readdirSync(join(root, 'user-data', 'User', 'workspaceStorage'));
+    assert.ok(
+      storageFolders.some((name) => name.endsWith('-1')),
+      `VS Code reused the storage folder: ${storageFolders}`,
+    );
+  });
 
   it('stops and starts the brokers of an attached cluster, and lists its clients', async () => {
     const port = await findFreePortRange(3);
@@ -182,7 +176,7 @@ describe('VS Code window with a running cluster', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
-  it('restores its in-memory cluster after a reload', async () => {
+  it('restores its cluster after a reload', async () => {
     const { page } = workbench;
     await openEddy(page);
     await wire.createTopic(topic, { 'retention.ms': '12345678' });

@@ -191,7 +191,6 @@ export class LocalCluster implements vscode.Disposable {
   }
 
   discardAndStop(): Promise<void> {
-    this.#detach();
     this.project.cancel();
     return this.#lifecycle.run('discardAndStop');
   }
