@@ -1,4 +1,4 @@
-/** The paths at which version 0.15 and earlier saved a cluster in memory. The next start converts that save. */
+/** The paths at which version 0.15 and earlier saved a cluster in memory. */
 
 /** Returns the temporary path that is used while the file is being written. */
 export function temporaryPath(path: string): string {

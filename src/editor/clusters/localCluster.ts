@@ -183,7 +183,7 @@ export class LocalCluster implements vscode.Disposable {
     await this.#runStart('restart');
   }
 
-  /** Restarts with the stored data, and applies only the settings for security, persistence and the registry. */
+  /** Restarts with the data, and applies only the settings for security, persistence and the registry. */
   async restartOnSamePorts(): Promise<void> {
     if (this.#lifecycle.state === 'temporary' && !(await confirmDiscard('restart', false))) return;
     if (this.status.kind === 'running')

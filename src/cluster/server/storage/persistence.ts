@@ -136,7 +136,7 @@ export class Persistence {
     }
   }
 
-  /** Releases the lock before the brokers have started. A failed first start then leaves no cluster behind. */
+  /** Releases the lock without writing, so that a failed first start leaves no cluster behind. */
   abandon(): Promise<void> {
     return this.#lock.release();
   }

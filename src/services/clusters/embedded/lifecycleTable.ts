@@ -22,7 +22,7 @@ export type LifecycleCommand =
   | 'close';
 
 export type LifecycleStep =
-  /** Starts the cluster, after converting the save of an earlier version. A port conflict leads to `stopped`. */
+  /** Converts an earlier version's save, and starts the cluster. A port conflict leads to `stopped`. */
   | 'launch'
   /** Leads to `stopped`, also in the next window. */
   | 'stop'

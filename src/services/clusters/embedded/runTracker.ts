@@ -15,8 +15,8 @@ import type { ClusterDataPaths } from './dataPaths.ts';
 import { isLockedByOtherProcess } from './handOver.ts';
 
 /**
- * The cluster starts automatically if its window has closed within this time. It is long enough for a reload, a
- * VS Code update or a reboot.
+ * The cluster starts automatically if its window has closed within this time. It is long enough for a
+ * reload, a VS Code update or a reboot.
  */
 const autoRestoreMs = 10 * 60_000;
 /** Earlier versions stored only in-memory clusters under this key. */

@@ -58,7 +58,7 @@ export class SavedDataStore {
     return { summary: hasDiskData ? undefined : await readSaveSummary(dirname(memoryFile)) };
   }
 
-  /** @throws {Error} if the memory file remains. The cluster must not start, because that file is preferred. */
+  /** @throws {Error} if the memory file remains. The cluster must not start until it is gone. */
   async convertMemoryFile({ prefersDisk, signal, onSnapshot }: ConversionOptions): Promise<void> {
     const { memoryFile, dataDirectory: directory } = this.#paths;
     const hasDiskData = await this.#hasDiskData();
