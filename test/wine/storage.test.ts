@@ -1,10 +1,24 @@
-/** Tests data directories with Node.js for Windows: names that differ only in case, and the lock. */
+/** Tests data directories with Node.js for Windows: names that differ only in case, the lock and a scanner. */
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { cleanUp } from '../conformance/support.ts';
-import { cliPath, createFolder, runEddy, startBroker, startNode } from './windows.ts';
+import {
+  cliPath,
+  createFolder,
+  getWindowsPath,
+  runEddy,
+  runNode,
+  startBroker,
+  startNode,
+} from './windows.ts';
 
+const root = join(import.meta.dirname, '../..');
+const heldFileTests = [
+  'test/integration/services/clusters/embedded/virusScanner.test.ts',
+  'test/unit/cluster/server/storage/fileStorage.test.ts',
+  'test/unit/cluster/server/storage/persistence.test.ts',
+];
 const topics = ['Orders', 'orders', 'aux.log', 'nul.'];
 const options = ['--data-dir', 'data', '--brokers', '1'];
 
@@ -25,6 +39,14 @@ describe('a data directory on Windows', () => {
       assert.equal(JSON.parse(output).value, `for ${topic}`);
     }
   });
+
+  for (const file of heldFileTests) {
+    it(`passes ${basename(file)}, whose files fail with EBUSY and EPERM`, async function () {
+      this.timeout(300_000);
+      const mocha = getWindowsPath(join(root, 'node_modules/mocha/bin/mocha.js'));
+      assert.match(await runNode(root, [mocha, file]), /\d+ passing/);
+    });
+  }
 
   it('is locked while its cluster runs, but not by a program that reuses the process ID', async () => {
     const folder = createFolder();

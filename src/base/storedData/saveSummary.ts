@@ -1,10 +1,11 @@
 /**
  * A small file that describes the saved data in its directory. The brokers write it, and the editor shows it
- * while the cluster is stopped. The data never depends on it.
+ * while the cluster is stopped. It also decides whether the cluster resumes, but the data never depends on it.
  */
-import { rmSync, writeFileSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readFile, rmSync } from '../files/retryingFs.ts';
+import { retryWhileBusySync } from '../files/retryWhileBusy.ts';
 
 export interface SaveSummary {
   readonly savedAtMs: number;
@@ -31,7 +32,7 @@ export function writeSaveSummary(directory: string, summary: SaveSummary | undef
   const path = join(directory, fileName);
   try {
     if (summary === undefined) rmSync(path, { force: true });
-    else writeFileSync(path, JSON.stringify(summary));
+    else retryWhileBusySync(() => writeFileSync(path, JSON.stringify(summary)));
   } catch {
     // Without the file, the editor shows the saved data without counts.
   }

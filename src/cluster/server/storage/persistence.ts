@@ -3,8 +3,9 @@
  * changes in the background. Every response to a client is held back until all earlier changes are written
  * (output commit).
  */
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeFile } from '../../../base/files/retryingFs.ts';
 import type { Disk } from '../../broker/disk.ts';
 import type { LogMemory } from '../../broker/log/logMemory.ts';
 import type { StorageQueue } from '../../broker/storage/storageQueue.ts';
@@ -61,7 +62,7 @@ export class Persistence {
       const isNew = !existsSync(directory);
       lock = await DirectoryLock.acquire(directory);
       // A folder that already exists may also contain the user's files.
-      if (isNew) writeFileSync(join(directory, '.gitignore'), '*\n');
+      if (isNew) await writeFile(join(directory, '.gitignore'), '*\n');
       await completeRestore(directory);
       const recovered = await new DirectoryRecovery(options, nodeIds, log).run();
       requireDiskSpace(directory, recovered.queue.pendingBytes);

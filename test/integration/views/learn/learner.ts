@@ -1,5 +1,8 @@
-/** Drives the lessons on a real cluster of its own, with the same parts as the editor. */
+/** Drives the lessons on a stored cluster of its own, with the same parts as the editor. */
 import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { Emitter } from '../../../../src/base/async/emitter.ts';
 import { every } from '../../../../src/base/async/every.ts';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
@@ -32,6 +35,7 @@ export class Learner {
   /** The user's response to each confirmation. */
   confirms = false;
   readonly #embedded: EmbeddedCluster;
+  readonly #directory: string;
   readonly #live: LiveCluster;
   #tickCount = 0;
 
@@ -42,6 +46,7 @@ export class Learner {
       () => statusChanged.fire(),
       () => {},
     );
+    const directory = mkdtempSync(join(tmpdir(), 'eddy-lessons-'));
     const { kind } = await embedded.start({
       ports: [0, 0, 0],
       autoCreateTopics: true,
@@ -50,13 +55,15 @@ export class Learner {
       defaultPartitions: 3,
       defaultReplicationFactor: 3,
       memoryLimitMebibytes: 64,
+      storage: { directory, flush: 'os' },
       topics: [],
     });
     assert.equal(kind, 'running');
-    return new Learner(embedded, statusChanged);
+    return new Learner(embedded, statusChanged, directory);
   }
 
-  private constructor(embedded: EmbeddedCluster, statusChanged: Emitter) {
+  private constructor(embedded: EmbeddedCluster, statusChanged: Emitter, directory: string) {
+    this.#directory = directory;
     this.#embedded = embedded;
     this.service = new ClusterClient({
       profile: { id: 'embedded', name: 'lessons', bootstrapServers: embedded.bootstrapServers },
@@ -171,7 +178,8 @@ export class Learner {
     this.#live.dispose();
     await this.practice.switchCluster(undefined);
     await this.service.close();
-    await this.#embedded.stop();
+    await this.#embedded.stopWhenIdle();
+    rmSync(this.#directory, { recursive: true, force: true });
   }
 }
 
