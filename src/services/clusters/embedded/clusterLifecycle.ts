@@ -104,9 +104,7 @@ export class ClusterLifecycle {
   }
 
   async #runCommand(command: LifecycleCommand, options: LaunchOptions, signal: AbortSignal): Promise<void> {
-    // Otherwise, the stored data would appear in a cluster that must be empty.
-    const staysTemporary = command === 'discardAndRestart' && this.state === 'temporary';
-    const place = staysTemporary ? 'none' : (options.place ?? this.#host.readConfiguredPlace());
+    const place = this.#selectPlace(command, options);
     const launch = { ...options, place, signal, isRestart: this.#embedded.state.kind === 'running' };
     const steps = lifecycleTable[command][this.state];
     // Another window may have changed the data while this one was attached to its cluster.
@@ -117,6 +115,14 @@ export class ClusterLifecycle {
       if (signal.aborted) return;
       await this.#runStep(step, launch).finally(() => this.#refreshSavedData());
     }
+  }
+
+  #selectPlace(command: LifecycleCommand, { place, usesOtherPorts }: LaunchOptions): DataPlace {
+    // Otherwise, the stored data would appear in a cluster that must be empty.
+    if (command === 'discardAndRestart' && this.state === 'temporary') return 'none';
+    // Other ports repeat the last start, which may have replaced a failed storage.
+    if (usesOtherPorts && this.#options !== undefined && this.#options.storage === undefined) return 'none';
+    return place ?? this.#host.readConfiguredPlace();
   }
 
   /** Prompts while the cluster still runs. Returns false if the user cancels. */

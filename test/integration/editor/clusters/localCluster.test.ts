@@ -19,6 +19,7 @@ import {
 } from '../../../unit/editor/fakeVscode.ts';
 
 const { LocalCluster } = await import('../../../../src/editor/clusters/localCluster.ts');
+const { registerClusterCommands } = await import('../../../../src/editor/clusters/clusterCommands.ts');
 const { ClusterFileTracker } = await import('../../../../src/editor/project/clusterFileTracker.ts');
 const { applyPendingChanges } = await import('../../../../src/editor/project/applyPendingChanges.ts');
 
@@ -178,6 +179,28 @@ describe('LocalCluster', () => {
       assert.deepEqual(await client.topics(), ['orders']);
       user.selects = command === 'stop' ? 'Delete and Stop' : 'Delete and Restart';
       await local[command]();
+      await local.start();
+      assert.deepEqual(await client.topics(), []);
+    });
+  }
+
+  for (const [command, button] of [
+    ['discardAndStop', 'Delete and Stop'],
+    ['discardAndRestart', 'Delete and Restart'],
+  ] as const) {
+    it(`deletes the stored data at ${command} only after a confirmation`, async () => {
+      const local = openWindow();
+      const handlers = registerClusterCommands(withStubs({ subscriptions: [] }), local, stub, stub);
+      const run = handlers[`eddy.cluster.${command}`];
+      const client = new RawClient(port);
+      await assert.rejects(run(), /not running/);
+      await local.start();
+      await client.createTopic('orders', {});
+      await run();
+      assert.deepEqual(await client.topics(), ['orders']);
+      user.selects = button;
+      await run();
+      assert.equal(local.status.kind, command === 'discardAndStop' ? 'stopped' : 'running');
       await local.start();
       assert.deepEqual(await client.topics(), []);
     });

@@ -406,6 +406,12 @@ describe('cluster tree', () => {
     assert.match(String(saved?.view.tooltip), /To return to it/);
   });
 
+  it('warns that a reload discards a temporary cluster', () => {
+    const { view } = node('cluster', buildTree({ status: { ...running, isTemporary: true } }));
+    assert.equal(view.description, 'lost on reload · 127.0.0.1:9092');
+    assert.match(String(view.tooltip), /loses its data when it stops or the window reloads/);
+  });
+
   it('reports that the attached cluster stopped and offers to start the embedded one', () => {
     const [row, ...others] = buildTree({
       status: { kind: 'gone', owner: 'java (process 7)' },

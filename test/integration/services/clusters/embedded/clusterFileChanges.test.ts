@@ -140,6 +140,7 @@ describe('a changed cluster file', () => {
       content: ClusterFile,
       reason?: RestartReason,
       duringRestart = async (): Promise<boolean> => true,
+      isPersistent = true,
     ): Promise<readonly unknown[]> {
       const calls: string[] = [];
       let connection = { service };
@@ -162,7 +163,7 @@ describe('a changed cluster file', () => {
           startWith: (_file, restart) => restart(),
           markApplied: async () => void calls.push('markApplied'),
         },
-        isPersistent: true,
+        isPersistent,
         restart: createRestart('restart'),
         restartOnSamePorts: createRestart('restartOnSamePorts'),
         discardAndRestart: createRestart('discardAndRestart'),
@@ -183,6 +184,16 @@ describe('a changed cluster file', () => {
       assert.deepEqual(await apply(content, 'options'), ['restartOnSamePorts', 'markApplied', true]);
       assert.deepEqual(await apply(content, 'ports'), ['restart', 'markApplied', true]);
       assert.deepEqual(await apply(content, 'brokers'), ['discardAndRestart', 'markApplied', true]);
+    });
+
+    it('discards a temporary cluster for every restart, without a second prompt', async () => {
+      const content = withRetention(600_000);
+      assert.deepEqual(await apply(content, undefined, undefined, false), ['markApplied', true]);
+      assert.deepEqual(await apply(content, 'ports', undefined, false), [
+        'discardAndRestart',
+        'markApplied',
+        true,
+      ]);
     });
 
     it('changes nothing if the user cancels the restart', async () => {

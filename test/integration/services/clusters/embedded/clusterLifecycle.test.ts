@@ -152,6 +152,18 @@ describe('ClusterLifecycle', () => {
     await assertRuns();
   });
 
+  it('starts the same kind of cluster on other ports', async () => {
+    for (const [place, state] of [
+      ['none', 'temporary'],
+      ['disk', 'onDisk'],
+    ] as const) {
+      await faults.withPortInUse(() => window.run('start', { place }));
+      await window.run('start', { usesOtherPorts: true });
+      assert.equal(window.lifecycle.state, state);
+      await window.run('stop');
+    }
+  });
+
   for (const code of ['EROFS', 'EBUSY', 'EPERM']) {
     it(`offers a temporary cluster if the storage keeps failing with ${code}`, async () => {
       fileSystem.fail('open', /\.lock$/, code);
