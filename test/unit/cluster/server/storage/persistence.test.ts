@@ -98,7 +98,7 @@ describe('Persistence', () => {
     for (const name of temporaryFiles) await writeFile(join(directory(), 'node-1', name), 'half a fi');
     await (await open()).close();
     const remaining = await readdir(join(directory(), 'node-1'), { recursive: true });
-    assert.ok(remaining.includes('orders-0/partition.metadata'));
+    assert.ok(remaining.includes(join('orders-0', 'partition.metadata')));
     assert.deepEqual(
       remaining.filter((name) => temporaryFiles.includes(name)),
       [],
