@@ -1,6 +1,6 @@
 /**
  * A small file that describes the saved data in its directory. The brokers write it, and the editor shows it
- * while the cluster is stopped. It also decides whether the cluster resumes, but the data never depends on it.
+ * while the cluster is stopped. It also decides whether the cluster resumes. The data never depends on it.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

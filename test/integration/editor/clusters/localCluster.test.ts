@@ -190,7 +190,7 @@ describe('LocalCluster', () => {
   ] as const) {
     it(`deletes the stored data at ${command} only after a confirmation`, async () => {
       const local = openWindow();
-      const handlers = registerClusterCommands(withStubs({ subscriptions: [] }), local, stub, stub);
+      const handlers = registerClusterCommands(stub, local, stub, stub);
       const run = handlers[`eddy.cluster.${command}`];
       const client = new RawClient(port);
       await assert.rejects(run(), /not running/);

@@ -94,7 +94,7 @@ describe('Persistence', () => {
     const before = await open();
     openLog(before).appendAsLeader(createBatch('a'), 3, noon, 'client');
     await before.close();
-    const temporaryFiles = ['meta.properties.tmp', 'orders-0/partition.metadata.tmp'];
+    const temporaryFiles = ['meta.properties.tmp', join('orders-0', 'partition.metadata.tmp')];
     for (const name of temporaryFiles) await writeFile(join(directory(), 'node-1', name), 'half a fi');
     await (await open()).close();
     const remaining = await readdir(join(directory(), 'node-1'), { recursive: true });
