@@ -26,8 +26,8 @@ export class IdentifierScope {
   readonly #tracedEntity: string | undefined;
   readonly #originTopic: string;
   readonly #isKey: boolean;
-  /** Set if the origin is a field whose path starts with `key` or `value`. */
-  readonly #side: string | undefined;
+  /** The path of the traced field or header, without list indexes. */
+  readonly #path: string | undefined;
   readonly isNumber: boolean;
 
   constructor({ origin, originTopic = '', value }: TraceRequest) {
@@ -38,7 +38,7 @@ export class IdentifierScope {
     this.#tracedEntity = this.#isPlainId ? findEntity(originTopic) : this.#entity || undefined;
     this.#originTopic = originTopic;
     this.#isKey = origin?.kind === 'key';
-    this.#side = path?.[0] === 'key' || path?.[0] === 'value' ? path[0] : undefined;
+    this.#path = path && formatPath(path);
     this.isNumber = /^-?[\d.]+$/.test(value);
   }
 
@@ -79,15 +79,16 @@ export class IdentifierScope {
   isTracedPart(topic: string, path: readonly string[] | undefined): boolean {
     if (topic !== this.#originTopic) return false;
     if (this.#isKey) return path === undefined;
-    return path !== undefined && toName(path) === this.#name && (this.#side ?? path[0]) === path[0];
+    // The path of the origin can omit `key` or `value`.
+    return path !== undefined && [path, path.slice(1)].some((part) => formatPath(part) === this.#path);
   }
 
-  /** Returns true for `orderId`, `orderNumber` and `order` in a trace of an order. */
+  /** Returns true for `orderId` and `order` in a trace of an order. Its `orderNumber` can differ. */
   isNamedAfterEntity(path: readonly string[]): boolean {
     const name = toName(path);
     if (name === this.#name) return !this.#isPlainId;
-    if (this.#tracedEntity === undefined) return false;
-    const entity = identifierName.exec(name)?.[1] ?? name;
+    if (this.#tracedEntity === undefined || !this.#name.endsWith('id')) return false;
+    const entity = name.replace(/id$/, '');
     if (name === this.#tracedEntity || entity === this.#tracedEntity) return true;
     // The entity of `purchase-orders` is also called `purchaseOrder`.
     return this.#isPlainId && entity.endsWith(this.#tracedEntity) && isNamedAfter(this.#originTopic, entity);
@@ -99,6 +100,10 @@ export function classifyName(path: readonly string[]): 'entity' | 'correlation' 
   const name = toName(path);
   if (isCorrelationName(name)) return 'correlation';
   return identifierName.exec(name)?.[1] === '' ? 'plain' : 'entity';
+}
+
+function formatPath(path: readonly string[]): string {
+  return path.filter((name) => !/^\d+$/.test(name)).join('.');
 }
 
 /** Returns `order` for `shop.orders`, `order-created` and `shop.order.event.paid.v1`. */

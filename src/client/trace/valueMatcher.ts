@@ -25,9 +25,10 @@ import type { TraceRequest } from './traceValue.ts';
  * - `contradicting`: it has the traced part, but another ID for the entity that its topic is named after.
  * - `named`: a field that is named after the entity matches.
  * - `possible`: the number matches only in a part that can identify something else.
+ * - `possibleKey`: the same, and that part is the key.
  * - `other`: the message's own field for the entity has only other values.
  */
-export type Relation = 'same' | 'contradicting' | 'named' | 'possible' | 'other';
+export type Relation = 'same' | 'contradicting' | 'named' | 'possible' | 'possibleKey' | 'other';
 
 type Path = (string | number)[];
 type FieldTest = (field: unknown, path: Path) => boolean;
@@ -88,7 +89,8 @@ export class ValueMatcher {
     // Only the path of a header has a single segment.
     if (!scope.isNumber || matchesField((path) => path.length === 1 && classifyName(path) === 'correlation'))
       return 'same';
-    return isNamed ? 'named' : 'possible';
+    if (isNamed) return 'named';
+    return matchesField(() => true) ? 'possible' : 'possibleKey';
   }
 
   #isInScope(topic: string, path: readonly string[] | undefined): boolean {

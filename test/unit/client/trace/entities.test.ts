@@ -45,7 +45,8 @@ const orderExamples: readonly (readonly [Outcome, Message])[] = [
   ['step', { topic: 'shipments', value: { order_ids: ['13'] } }],
   ['step', { topic: 'mails', key: '13', headers: { 'X-Order-Id': '13' } }],
   ['step', { topic: 'invoices', key: '4', value: { id: 4, order: 13 } }],
-  ['step', { topic: 'invoices', value: { orderNumber: 13 } }],
+  ['marked', { topic: 'invoices', value: { orderNumber: 13 } }],
+  ['marked', { topic: 'invoices', value: { orderId: 3, orderNumber: 13 } }],
   ['marked', { topic: 'payments', value: { transactionId: 13 } }],
   ['omitted', { topic: 'statistics', value: { orders: 13 } }],
   ['step', { topic: 'mails', headers: { correlationId: '13' } }],
@@ -72,6 +73,10 @@ const examples: readonly (readonly [TraceRequest, Outcome, Message])[] = [
   [byKey('orders'), 'marked', { topic: 'orders', key: '7', value: { id: 13 } }],
   [byKey('purchase-orders'), 'step', { topic: 'payments', value: { purchaseOrderId: 13 } }],
   [byId('orders'), 'step', { topic: 'orders', key: '7', value: { id: 13 } }],
+  [byId('orders'), 'marked', { topic: 'orders', value: { id: 6, orderNumber: 13 } }],
+  [byId('orders'), 'marked', { topic: 'orders', value: { id: 6, data: { id: 13 } } }],
+  [byField('orderNumber'), 'step', { topic: 'mails', value: { order_number: 13 } }],
+  [byField('orderNumber'), 'marked', { topic: 'mails', value: { orderId: 13 } }],
   [byId('orders'), 'marked', { topic: 'orders', key: '13', value: { id: 6, customerId: 13 } }],
   [byId('orders'), 'marked', { topic: 'orders', key: '{"id":13}', value: { id: 6 } }],
   [
@@ -171,6 +176,13 @@ describe('a trace of a number that several entities share', () => {
       ]);
       assert.deepEqual(['clicks', 'payments', 'orders', 'shipments'].map(count), [100, 100, 150, 1]);
       assert.deepEqual(gaps, [{ topic: 'clicks', reason: 'tooManyUnrelated', messages: 50 }]);
+    });
+
+    it('lists the matches of `id` before those of the key', () => {
+      const byOwnId = { topic: 'clicks', value: { id: 13 } };
+      const steps = trace(byId('orders'), [...repeat({ topic: 'clicks', key: '13' }), byOwnId, byOwnId]);
+      const count = (part: string): number => steps.filter(({ matchedIn }) => matchedIn === part).length;
+      assert.deepEqual([count('value.id'), count('key')], [2, 98]);
     });
 
     it('keeps all messages of an origin that contradicts its name, and reports the others', async () => {
