@@ -1,5 +1,6 @@
 /** Tests how the Groups view selects a group and its topics, and its preview of a reset. */
 import assert from 'node:assert/strict';
+import { Kafka, logLevel } from 'kafkajs';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { button, capture, dialog, pickItem } from './controls.ts';
 import { waitForEqual } from './reach.ts';
@@ -54,6 +55,25 @@ describe('the selection in the Groups view', () => {
     assert.match(await rows.locator('.warn').innerText(), /Messages skipped: up to 2/);
     await assertAccessible(page, 'The preview of a reset');
     await page.keyboard.press('Escape');
+  });
+
+  it('resets the shown topic of a stopped group that has never committed', async () => {
+    const { page, client } = cluster;
+    const kafka = new Kafka({ brokers: [...client.profile.bootstrapServers], logLevel: logLevel.NOTHING });
+    const consumer = kafka.consumer({ groupId: 'mailer', maxWaitTimeInMs: 50 });
+    await consumer.subscribe({ topic: 'clicks', fromBeginning: true });
+    await new Promise((resolve, reject) => {
+      consumer.run({ autoCommit: false, eachMessage: async () => resolve(undefined) }).catch(reject);
+    });
+    await consumer.disconnect();
+    await open('group=mailer');
+    await waitForLag('3');
+    await button(page, 'More group actions').click();
+    await button(page, 'Reset offsets…').click();
+    await dialog(page).getByText('Reset Offsets of mailer in clicks').waitFor();
+    await pickItem(page, /^1 hour ago/);
+    await button(dialog(page), 'OK').click();
+    await waitForEqual(async () => (await client.describeGroup('mailer')).partitions[0]?.committed, 0);
   });
 
   it('shows the other topics after the selected one is deleted', async () => {

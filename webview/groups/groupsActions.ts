@@ -40,7 +40,9 @@ export const groupsModel: ViewModel = {
 /** Starts a command on the watched group. */
 export function runGroupAction(action: GroupAction): void {
   const { group, topic } = watched.watch.value;
-  post({ type: 'groupAction', action, group, topic: topic || undefined });
+  // The picker shows a group's only topic without selecting it, and a group without commits does not name it.
+  const shownTopic = action === 'resetOffsets' ? watched.live.value?.snapshot.topic : undefined;
+  post({ type: 'groupAction', action, group, topic: topic || shownTopic || undefined });
 }
 
 export function togglePracticeBar(group: string): void {
