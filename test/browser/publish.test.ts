@@ -222,6 +222,15 @@ describe('the Publish view', function () {
     await button(page, 'Reset to suggestion').click();
   });
 
+  it('rejects a count with a fraction, instead of dropping its point', async () => {
+    await field('Count').clear();
+    await field('Count').pressSequentially('1.5');
+    await field('Count').press('Control+Enter');
+    await page.getByText('"1.5" is not a count.').waitFor();
+    assert.equal(await field('Count').inputValue(), '1.5');
+    await field('Count').clear();
+  });
+
   it('varies only the suggested IDs of copies, and resets the count with the message', async () => {
     async function publishCopies(count: number, description: string) {
       await field('Count').clear();

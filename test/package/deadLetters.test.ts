@@ -388,13 +388,39 @@ describe('dead letters', () => {
     assert.equal(notes.get('kiln')?.length, topics.length);
   });
 
+  it('doctor and the notes of a group include a topic that only its headers identify', async () => {
+    await start();
+    const letter = toLetter('shards', 0);
+    await client.produce([{ ...letter, headers: [...letter.headers, toGroupHeader('kiln')] }]);
+    assert.match((await runEddy('doctor')).stderr, /Dead letters in "shards": 1\./);
+    const notes = await readDeadLetterNotes(client, [{ groupId: 'kiln' }]);
+    assert.match(notes.get('kiln')?.join() ?? '', /shards/);
+  });
+
+  it("links the failure of a dead letter's reader to that dead letter", async () => {
+    await start();
+    const first = toLetter('pots-dlt', 1);
+    const added = toLetter('pots-dlt', 0, 'full').headers.with(0, {
+      key: 'dead-letter-topic',
+      value: Buffer.from('pots-dlt'),
+    });
+    const headers = [...first.headers, toGroupHeader('kiln'), ...added, toGroupHeader('repair')];
+    await client.produce([first, { ...first, headers }]);
+    assert.partialDeepStrictEqual((await readHistory('pots-dlt', 0)).deadLetters, [
+      { offset: 1, group: 'repair', reason: 'full' },
+    ]);
+    assert.deepEqual(
+      (await readHistory('pots', 1)).deadLetters?.map(({ reason }) => reason),
+      ['too hot'],
+    );
+  });
+
   it('doctor prints the count, the latest reason and a mismatched listener, and exits with 0', async () => {
     await start();
     await client.produce([toLetter('pots-dlt', 0), toLetter('pots-dlt', 1, 'cracked')]);
     await client.admin.alterGroupOffsets('repair', [{ topic: 'pots.DLT', partition: 0, offset: 0 }]);
     const { stdout, stderr } = await runEddy('doctor');
-    assert.equal(stdout, 'No findings.\n');
-    assert.match(stderr, /still need your attention: dead letters\.\n$/);
+    assert.equal(stdout, 'The notes above need your attention: dead letters.\n');
     assert.match(stderr, /Dead letters in "pots-dlt": 2\. Latest reason: cracked\n/);
     assert.match(stderr, /dead letters go to "pots-dlt", but group "repair" reads "pots.DLT"/);
   });

@@ -19,12 +19,11 @@ class Desk {
 describe('The notes of doctor', () => {
   const { startEddy, open, folder, defer } = useFolderFixture();
 
-  /** Returns standard error. Rejects unless the exit code is 0. */
+  /** Returns standard error, followed by the summary. Rejects unless the exit code is 0. */
   async function runDoctor(port: number): Promise<string> {
     const args = [cli, 'doctor', '--bootstrap-servers', `127.0.0.1:${port}`];
     const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { cwd: folder.root });
-    assert.equal(stdout, 'No findings.\n');
-    return stderr;
+    return stderr + stdout;
   }
 
   it('need attention only after the cluster has trimmed a topic', async () => {

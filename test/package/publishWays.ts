@@ -224,7 +224,7 @@ function formatDialogs({ confirmations, messages }: ScriptedHost): string {
 async function publishWithSendBack(input: WayInput): Promise<string> {
   const host = new ScriptedHost(input.topic, 'Send Back');
   const records = await readStored(input.client, await createSourceTopic(input));
-  const selection = { records, isPartial: false, createSentCheck: () => () => false, onSent: () => {} };
+  const selection = { records, isPartial: false, createSentCheck: () => () => undefined, mark: () => {} };
   await sendBack(
     selection,
     input.client,

@@ -164,10 +164,8 @@ function listFailedGroups({ history }: ShownHistory): string {
 
 function describeState(delivery: NamedDelivery): string {
   const outcome = judgeOutcome(delivery);
-  const isCommitMisleading = outcome.copy !== undefined || outcome.state === 'passedOver';
-  const text = isCommitMisleading
-    ? describeOutcome(outcome, l10n)
-    : describeDeliveryState(delivery, localizer);
+  const text =
+    outcome.copy === undefined ? describeDeliveryState(delivery, localizer) : describeOutcome(outcome, l10n);
   const { processState } = delivery;
   return processState === undefined ? text : `${text} · ${describeProcessState(processState)}`;
 }

@@ -1,7 +1,7 @@
 /**
  * Renders the histogram of records over time above the list. A brush (the selected range of buckets) marks
  * the time range of the list, and moving it reads another range. The counts come from offsets, so no records
- * are read for them.
+ * are read for them. They are estimates, because timestamps can be out of order.
  */
 
 import * as l10n from '@vscode/l10n';
@@ -45,7 +45,7 @@ export function renderHistogram(input: HistogramInput): TemplateResult {
   const formatTime = chooseTimeFormat(histogram);
   const range = brush && brushToRange(histogram, brush);
   const label = l10n.t(
-    'Messages per {0}. Selected time range: {1} to {2}',
+    'Messages per {0} (estimate). Selected time range: {1} to {2}',
     formatBucketWidth(stepMs),
     range === undefined ? '–' : formatTime(range.from),
     range === undefined ? '–' : formatTime(range.until),
@@ -53,7 +53,7 @@ export function renderHistogram(input: HistogramInput): TemplateResult {
   const selectedCount = brush === undefined ? 0 : sum(counts.slice(brush.from, brush.until));
   return html`<div class="histo" role="group" aria-label=${label} data-region tabindex="-1">
     <div class="cap">
-      <b>${l10n.t('Messages per {0}', formatBucketWidth(stepMs))}</b>
+      <b title=${l10n.t('Estimated from offsets. If timestamps are out of order, the chart can show false gaps and bursts.')}>${l10n.t('Messages per {0} (estimate)', formatBucketWidth(stepMs))}</b>
       ${
         brush === undefined
           ? nothing

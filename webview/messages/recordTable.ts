@@ -168,7 +168,7 @@ function renderCells(row: RecordRow, showsDate: boolean, { records }: RecordTabl
     >${state.hasTopicList.value ? html`<span role="gridcell" class="mono cut" title=${row.topic}>${row.topic}</span>` : nothing}<span role="gridcell" class="num position">${row.partition}</span
     ><span role="gridcell" class="num mono position">${row.offset}</span
     ><span role="gridcell" class="mono cut ${row.key === null || row.binaryKey ? 'muted' : ''}" title=${describeDecoding('key')}>${renderUndecodedIcon(row.undecoded?.key)}${renderRowKey(row)}</span
-    >${records.hasTypes ? html`<span role="gridcell" class="mono cut" title=${row.typeName ?? nothing}>${row.typeName}</span>` : nothing}${row.cells.map((cell) => html`<span role="gridcell" class="mono cut">${cell ?? ''}</span>`)}<span role="gridcell" class="cut" title=${describeDecoding('value')}>${renderExceptionMark(row)}${row.sentBack ? html`<span class="tag">${l10n.t('sent back')}</span> ` : nothing}${renderUncommittedTag(row.uncommitted)}${renderUndecodedIcon(row.undecoded?.value)}${renderRowValue(row)}</span
+    >${records.hasTypes ? html`<span role="gridcell" class="mono cut" title=${row.typeName ?? nothing}>${row.typeName}</span>` : nothing}${row.cells.map((cell) => html`<span role="gridcell" class="mono cut">${cell ?? ''}</span>`)}<span role="gridcell" class="cut" title=${describeDecoding('value')}>${renderExceptionMark(row)}${row.sentBack ? html`<span class="tag">${row.sentBack === 'sent' ? l10n.t('sent back') : l10n.t('possibly sent back')}</span> ` : nothing}${renderUncommittedTag(row.uncommitted)}${renderUndecodedIcon(row.undecoded?.value)}${renderRowValue(row)}</span
     ><span role="gridcell" class="num">${row.headers}</span
     ><span role="gridcell" class="num">${bytes}</span>`;
 }

@@ -116,7 +116,8 @@ export function showsCopiedMessage(): boolean {
 export function acceptSuggestion(): void {
   rememberInput(getSuggestedFields());
   state.editedFields.value = new Set();
-  state.draft.value = { ...state.draft.value, copies: 1, tombstone: false };
+  const { deadLetterId: _previous, ...draft } = state.draft.value;
+  state.draft.value = { ...draft, copies: 1, tombstone: false };
   applySuggestion();
 }
 

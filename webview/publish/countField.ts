@@ -4,6 +4,7 @@ import { html, type TemplateResult } from 'lit-html';
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { textField } from '../controls/controls.ts';
 import { changeDraft } from './publishActions.ts';
+import { getCountText, recordTypedCount } from './typedCount.ts';
 
 const maxCopies = 10_000;
 const countId = 'publish-count';
@@ -14,14 +15,8 @@ export function renderCountField({ copies }: Draft): TemplateResult {
   return html`<span class="copy-count"><label for=${countId}>${l10n.t('Count')}</label>${textField({
     id: countId,
     label: l10n.t('Count'),
-    value: isEmpty ? '' : String(copies),
+    value: isEmpty ? '' : getCountText('copies', copies),
     placeholder: '1',
-    onInput: (text) => changeDraft({ copies: parseCount(text, maxCopies) ?? 1 }),
+    onInput: (text) => changeDraft({ copies: recordTypedCount('copies', text, maxCopies) ?? 1 }),
   })}</span>`;
-}
-
-/** Parses a count and clamps it between 1 and `max`. Returns null if the text has no digits. */
-export function parseCount(text: string, max: number): number | null {
-  const number = Number.parseInt(text.replace(/\D/g, ''), 10);
-  return Number.isNaN(number) ? null : Math.max(1, Math.min(max, number));
 }

@@ -33,6 +33,7 @@ import { checkWhileTyping, handleSchemaMessage } from './schemaState.ts';
 import { withTypedKey } from './suggestedIds.ts';
 import { markSynced, syncLargeValues } from './syncLargeValue.ts';
 import { loadOptions, restoreOptions, storedOptions } from './topicOptions.ts';
+import { findTypedCountProblem } from './typedCount.ts';
 import { findTypedTimeProblem, isTypedTime, restoreTypedTime } from './typedTime.ts';
 import {
   enterTopic,
@@ -180,7 +181,7 @@ export function publish(): void {
     state.ignoredPress.value = 'sending';
     return;
   }
-  if (!canPublish() || !checkTypedTime()) return;
+  if (!canPublish() || !checkTypedText()) return;
   const id = nanoid();
   state.sending.value = { id, sent: 0, total: draft.copies };
   prepareSend();
@@ -193,9 +194,10 @@ export function publish(): void {
   });
 }
 
-/** Shows the problem and returns false if the user has typed an unclear time. */
-function checkTypedTime(): boolean {
-  const message = findTypedTimeProblem(state.draft.value.timestamp);
+/** Shows the problem and returns false if the user has typed an unclear time or count. */
+function checkTypedText(): boolean {
+  const { timestamp, every } = state.draft.value;
+  const message = findTypedTimeProblem(timestamp) ?? findTypedCountProblem(every !== '');
   if (message === undefined) return true;
   state.result.value = null;
   state.problems.value = [{ field: null, message }];
@@ -223,7 +225,7 @@ export function runPrimaryAction(): void {
   if (state.schedule.value !== null) post({ type: 'stopSchedule' });
   else if (isFormLoading()) state.ignoredPress.value = 'loading';
   else if (state.draft.value.every === '') publish();
-  else if (canPublish() && checkTypedTime()) {
+  else if (canPublish() && checkTypedText()) {
     prepareSend();
     post({
       type: 'schedule',

@@ -5,7 +5,6 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { checkbox, dropdown, textField } from '../controls/controls.ts';
 import { getCopyPlan } from './copyPlan.ts';
-import { parseCount } from './countField.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { renderFormatPicker } from './formatPicker.ts';
 import { emptyFormat, schemaFormats } from './formats.ts';
@@ -15,6 +14,7 @@ import { showsOptions } from './publishState.ts';
 import { createFormatChange, getFormat } from './schemaState.ts';
 import { hasTemplate } from './templates.ts';
 import { renderTimestampField } from './timestampField.ts';
+import { getCountText, recordTypedCount } from './typedCount.ts';
 
 const maxSends = 1_000_000;
 
@@ -96,9 +96,9 @@ function renderSchedulePicker({ every }: Draft): TemplateResult {
 function renderStopAfterField(draft: Draft): TemplateResult {
   return html`<div class="opt"><span>${l10n.t('Max sends')}</span>${textField({
     label: l10n.t('Max sends'),
-    value: draft.stopAfter === null ? '' : String(draft.stopAfter),
+    value: getCountText('stopAfter', draft.stopAfter),
     placeholder: l10n.t('no limit'),
-    onInput: (text) => changeDraft({ stopAfter: parseCount(text, maxSends) }),
+    onInput: (text) => changeDraft({ stopAfter: recordTypedCount('stopAfter', text, maxSends) }),
   })}</div>`;
 }
 

@@ -8,7 +8,7 @@ import { type SuggestedIds, withSuggestedIds } from './suggestedIds.ts';
 /** Returns the saved form. Missing or invalid fields get their value from `fallback`, or are left empty. */
 export function parseDraft(saved: unknown, fallback: Draft): Draft {
   const draft = asFields(saved);
-  const { partition, copies, headers, tombstone, keySchema, valueSchema } = draft;
+  const { partition, copies, headers, tombstone, keySchema, valueSchema, deadLetterId } = draft;
   const parsed: Draft = {
     topic: stringOr(draft.topic, fallback.topic),
     key: stringOr(draft.key, fallback.key),
@@ -23,6 +23,7 @@ export function parseDraft(saved: unknown, fallback: Draft): Draft {
       : fallback.headers,
     partition: isCount(partition, 0) ? partition : null,
     ...parseOriginal(draft.original),
+    ...(typeof deadLetterId === 'string' && { deadLetterId }),
     copies: isCount(copies, 1) ? copies : fallback.copies,
     keyFormat: stringOr(draft.keyFormat, ''),
     valueFormat: stringOr(draft.valueFormat, ''),

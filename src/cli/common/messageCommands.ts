@@ -5,12 +5,15 @@ import type { Finding } from '../../cluster/diagnosis/rule.ts';
 import type { StuckEvidence } from '../../cluster/diagnosis/rules/stuckConsumer.ts';
 import type { ClusterSelection } from './resolveCluster.ts';
 
+/** @param format `json` also prints the headers */
 export function describeReadCommand(
   { topic, partition, offset }: PartitionOffset,
   cluster: ClusterSelection,
+  format?: 'json',
 ): string {
   const command = `eddy read ${topic} --partition ${partition} --from ${offset} --max 1`;
-  return `To read it, run: ${command}${formatSelection(cluster)}`;
+  const option = format === undefined ? '' : ` --format ${format}`;
+  return `To read it, run: ${command}${option}${formatSelection(cluster)}`;
 }
 
 /** @param uncommittedBefore the number of earlier offsets that the reset also passes */

@@ -5,6 +5,7 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
 import { listDeadLetterTopics, maxDeadLetterTopics } from '../../client/diagnosis/latestDeadLetter.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
+import { HistoryReader } from '../../client/history/historyReader.ts';
 import { DeadLetterWatcher } from '../../views/dashboard/flow/deadLetterWatcher.ts';
 import {
   listDeadLetterNotes,
@@ -24,7 +25,11 @@ export async function readDeadLetterNotes(
   await inBackground(async () => {
     if (groups.length === 0 || (await service.eddy()) === undefined) return;
     const cluster = await service.metadata();
-    const names = listDeadLetterTopics(cluster.topics, groups);
+    const names = listDeadLetterTopics(
+      cluster.topics,
+      groups,
+      await new HistoryReader(service).readFailures(),
+    );
     if (names.length === 0) return;
     const offsets = await service.offsets(names, { isolation: 'read_committed' });
     const messageCounts = await new ProgressReader(service).countMessages(offsets);

@@ -84,23 +84,20 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
     for (const problem of await checkServicesFile(findProjectFolder(path))) printError(problem);
     const names = await openTerminalNames(service, format, path);
     const findings = await locateFindings(report.findings, path, names);
-    if (format === 'json')
-      await writeStdout(findings.map((finding) => `${JSON.stringify(finding)}\n`).join(''));
-    else {
-      const commands = report.findings.map((finding) => describeFindingCommands(finding, values));
-      const texts = findings.map((finding, index) => formatFindingText(finding, commands[index]));
-      await writeStdout(`${texts.join('')}${formatSummary(report)}\n`);
-    }
-    if (findings.length > 0) return 1;
     const subjects = [
       offlineNotes.length > 0 && 'offline topics',
       limitNotes.length > 0 && 'storage limits',
       (ackHints.length > 0 || groups.some(mayBeStuck)) && 'consumer groups',
       deadLetterNotes.length > 0 && 'dead letters',
-    ].filter(Boolean);
-    if (format === 'text' && subjects.length > 0)
-      printError(`The notes above still need your attention: ${subjects.join(', ')}.`);
-    return 0;
+    ].filter((subject) => typeof subject === 'string');
+    if (format === 'json')
+      await writeStdout(findings.map((finding) => `${JSON.stringify(finding)}\n`).join(''));
+    else {
+      const commands = report.findings.map((finding) => describeFindingCommands(finding, values));
+      const texts = findings.map((finding, index) => formatFindingText(finding, commands[index]));
+      await writeStdout(`${texts.join('')}${formatSummary(report, subjects)}\n`);
+    }
+    return findings.length > 0 ? 1 : 0;
   });
 }
 
@@ -154,7 +151,12 @@ async function observe(reader: FindingsReader, option: number | undefined): Prom
   return report;
 }
 
-function formatSummary({ findings: { length }, isPaused }: FindingsReport): string {
+function formatSummary(
+  { findings: { length }, isPaused }: FindingsReport,
+  subjects: readonly string[],
+): string {
+  if (length === 0 && subjects.length > 0)
+    return `The notes above need your attention: ${subjects.join(', ')}.`;
   if (isPaused) return 'No rules were checked.';
   return length === 1 ? '1 finding.' : `${length || 'No'} findings.`;
 }

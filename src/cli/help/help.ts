@@ -196,6 +196,7 @@ is a value, unless the input is formatted JSON, XML, binary data, or messages in
   --partition N             send each message to this partition
   --wait                    print what became of the messages in each consumer group; the exit code is 1 unless
                             a group is running, and each running group commits them without a known failure
+  --group GROUP             with --wait, count only this group, which must be running; can be repeated
   --timeout 30s             the limit of --wait
   --reset-retries           remove the retry and error headers of dead letters, so that they count as new messages
   --timestamp now|keep      use the current time, or each message's own; default: now with --reset-retries,

@@ -9,11 +9,13 @@ import { SentOffsets } from '../../client/produce/send/sentOffsets.ts';
 import { describeInference } from '../../cluster/diagnosis/history/describeDelivery.ts';
 import { describeOutcome } from '../../cluster/diagnosis/history/describeOutcome.ts';
 import { compareOutcomes, getSeverity } from '../../cluster/diagnosis/history/judgeOutcome.ts';
+import { formatList } from '../../cluster/diagnosis/progress/findObstacle.ts';
 import { findOriginalTopic } from '../../formats/messages/deadLetters/deadLetter.ts';
 import type { MessageToSend } from '../../formats/messages/message.ts';
 import { describeMessageProgress } from '../../services/outcomes/describeMessageProgress.ts';
 import {
   isCleanlyCommitted,
+  listWatchedGroups,
   OutcomeWaiter,
   type SendOutcomes,
 } from '../../services/outcomes/outcomeWaiter.ts';
@@ -22,10 +24,14 @@ import { describeReadCommand, describeStuckCommands } from '../common/messageCom
 import { printError, writeStdout } from '../common/output.ts';
 import type { ClusterSelection } from '../common/resolveCluster.ts';
 import { clearProgress, formatMessageCount, showProgress } from '../common/terminalProgress.ts';
+import { checkListenersRun } from './checkListenersRun.ts';
 
 interface ReporterOptions {
   readonly topic: string;
   readonly timeoutMs: number;
+  /** The groups that count. If it is empty, all running groups do. */
+  readonly groups: readonly string[];
+  readonly workspace: string | undefined;
   readonly cluster: ClusterSelection;
   readonly signal: AbortSignal;
 }
@@ -39,14 +45,12 @@ export class OutcomeReporter {
   readonly #sent = new SentOffsets();
   /** A consumer can copy such headers to a new dead letter, which then names the first message. */
   #hasOldOrigin = false;
+  /** The commits that were printed before the end of the wait. */
+  #printed: Promise<string> | undefined;
 
   /** Call it before the send. */
-  static async start(service: ClusterService, options: ReporterOptions): Promise<OutcomeReporter> {
-    return new OutcomeReporter(await OutcomeWaiter.start(service, options.topic), options);
-  }
-
-  private constructor(waiter: OutcomeWaiter, options: ReporterOptions) {
-    this.#waiter = waiter;
+  constructor(service: ClusterService, options: ReporterOptions) {
+    this.#waiter = new OutcomeWaiter(service, options.topic, options.groups);
     this.#options = options;
   }
 
@@ -65,34 +69,59 @@ export class OutcomeReporter {
       printError('there is no message to wait for');
       return 1;
     }
-    const { timeoutMs, signal } = this.#options;
+    const { topic, groups, workspace, timeoutMs, signal } = this.#options;
     const outcomes = await this.#waiter
-      .wait(this.#sent, { timeoutMs, signal, onUpdate: (update) => this.#showProgress(update) })
+      .wait(this.#sent, { timeoutMs, signal, onUpdate: (update) => this.#onUpdate(update) })
       .catch((error: unknown) => {
         printError('the messages were sent, but their outcome is unknown');
         throw error;
       });
-    clearProgress();
-    const lines = [...this.#describeGroups(outcomes), ...this.#describeCopies(outcomes)];
-    await writeStdout(lines.map((line) => `${escapeUnprintable(line)}\n`).join(''));
+    await this.#print(outcomes, await this.#printed);
     for (const note of this.#listLimits(outcomes)) printError(note);
-    return isCleanlyCommitted(outcomes) && !this.#hasOldOrigin ? 0 : 1;
+    if (!isCleanlyCommitted(outcomes) || this.#hasOldOrigin) return 1;
+    const stopped = outcomes.stoppedGroups?.map(({ groupId }) => groupId) ?? [];
+    if (stopped.length === 0) return 0;
+    if (groups.length > 0) return 1;
+    const problem = await checkListenersRun(workspace, topic, stopped);
+    if (problem === undefined) return 0;
+    printError(`${problem} To select the groups yourself, use --group.`);
+    return 1;
   }
 
-  #showProgress({ groups }: SendOutcomes): void {
+  /** Prints the outcomes, unless they are unchanged. Returns their text. */
+  async #print(outcomes: SendOutcomes, previous?: string): Promise<string> {
+    const lines = [...this.#describeGroups(outcomes), ...this.#describeCopies(outcomes)];
+    const text = lines.map((line) => `${escapeUnprintable(line)}\n`).join('');
+    clearProgress();
+    if (text !== previous) await writeStdout(text);
+    return text;
+  }
+
+  #onUpdate(outcomes: SendOutcomes): void {
+    const { groups, failureTopics = [] } = outcomes;
+    if (this.#printed !== undefined) return;
+    const watched = listWatchedGroups(outcomes);
+    if (watched.length > 0) {
+      this.#printed = this.#print(outcomes);
+      printError(
+        `${formatList(watched)} can commit before the handler ends. Watching ${formatList(failureTopics)} until the next commit, or for up to ${this.#options.timeoutMs / 1_000} s (--timeout)`,
+      );
+      return;
+    }
     const [worst] = groups.toSorted(compareOutcomes);
     const text = worst && `${worst.groupId} ${describeOutcome(worst, l10n, this.#sent.count === 1)}`;
     showProgress(() => escapeUnprintable(`waiting: ${text ?? 'a group is rebalancing'}`));
   }
 
   #describeGroups(outcomes: SendOutcomes): readonly string[] {
-    const { groups, stoppedGroups = [], completeness } = outcomes;
-    if (groups.length + stoppedGroups.length === 0)
+    const { groups, stoppedGroups = [], missingGroups, completeness } = outcomes;
+    if (groups.length + stoppedGroups.length + missingGroups.length === 0)
       return outcomes.joiningGroups.length > 0 ? [] : [describeNoReaders(completeness, l10n)];
     const sorted = groups.toSorted((a, b) => compareOutcomes(a, b) || a.groupId.localeCompare(b.groupId));
     return [
       ...sorted.flatMap((group) => this.#describeGroup(group, outcomes)),
       ...this.#describeStopped(stoppedGroups),
+      ...missingGroups.map((groupId) => `${groupId} is not a known group of this topic`),
     ];
   }
 
@@ -108,29 +137,29 @@ export class OutcomeReporter {
     if (copy !== undefined) {
       const label = copy.kind === 'deadLetter' ? 'dead letter' : 'copy';
       const inference = describeInference(copy, l10n);
-      details.push(`The ${label} is in ${copy.topic}${inference}. ${describeReadCommand(copy, cluster)}`);
+      details.push(
+        `The ${label} is in ${copy.topic}${inference}. ${describeReadCommand(copy, cluster, 'json')}`,
+      );
     }
     if (blocking !== undefined) details.push(...describeStuckCommands(groupId, blocking, cluster));
     return [`${groupId} ${text}${describeCaveat(progress)}`, ...details.map((detail) => `  ${detail}`)];
   }
 
   #describeStopped(groups: readonly StoppedGroup[]): readonly string[] {
-    const lines = groups.slice(0, maxStoppedGroups).flatMap((group) => {
-      const line = `${group.groupId} ${describeOutcome(group, l10n, this.#sent.count === 1)}`;
-      return group.note === '' ? [line] : [line, `  ${group.note}`];
-    });
-    const omitted = groups.length - maxStoppedGroups;
-    return omitted > 0 ? [...lines, `Stopped groups not shown: ${l10n.count(omitted)}`] : lines;
+    const [first] = groups;
+    if (first === undefined) return [];
+    if (groups.length === 1) {
+      const line = `${first.groupId} ${describeOutcome(first, l10n, this.#sent.count === 1)}`;
+      return first.note === '' ? [line] : [line, `  ${first.note}`];
+    }
+    const names = groups.slice(0, maxStoppedGroups).map(({ groupId }) => groupId);
+    if (groups.length > names.length) names.push('…');
+    return [`${l10n.count(groups.length)} stopped groups: ${names.join(', ')}`];
   }
 
-  #describeCopies({ deadLetter, deadLetterNote = '', unlinkedCopies }: SendOutcomes): readonly string[] {
-    const { cluster } = this.#options;
-    if (deadLetter !== undefined) return [deadLetterNote, `  ${describeReadCommand(deadLetter, cluster)}`];
-    const firstByTopic = new Map(unlinkedCopies.toReversed().map((copy) => [copy.topic, copy]));
-    return [...firstByTopic.values()].flatMap((copy) => [
-      `A message may have failed, because ${copy.topic} has a new message whose original is unknown.`,
-      `  ${describeReadCommand(copy, cluster)}`,
-    ]);
+  #describeCopies({ deadLetter, deadLetterNote = '' }: SendOutcomes): readonly string[] {
+    if (deadLetter === undefined) return [];
+    return [deadLetterNote, `  ${describeReadCommand(deadLetter, this.#options.cluster, 'json')}`];
   }
 
   /** Lists the reasons why the outcomes can be incomplete. */

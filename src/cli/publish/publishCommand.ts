@@ -96,6 +96,7 @@ const options = {
   'no-map-schema-ids': { type: 'boolean' },
   'no-schema-id': { type: 'boolean', default: false },
   wait: { type: 'boolean', default: false },
+  group: { type: 'string', multiple: true },
   timeout: { type: 'string' },
 } as const;
 
@@ -117,8 +118,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     throw new UsageError(`--timestamp ${timestamp}: expected now or keep`);
   if (values['map-schema-ids'] && values['no-map-schema-ids'])
     throw new UsageError('use either --map-schema-ids or --no-map-schema-ids');
-  if (values.timeout !== undefined && !values.wait) throw new UsageError('--timeout requires --wait');
-  const timeoutMs = parseDurationOption('--timeout', values.timeout ?? '30s');
+  const waitOptions = parseWaitOptions(values);
   if (values.wait) ignoreBrokenPipe();
   const encoderOptions: EncoderOptions = values;
   const mapsSchemaIds = values['no-map-schema-ids'] ? false : values['map-schema-ids'];
@@ -147,9 +147,9 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     };
     const topicNames = listTopicNames(service, topic).catch(() => undefined);
     const interrupt = new AbortController();
-    const waiting = { topic, timeoutMs, cluster: values, signal: interrupt.signal };
+    const waiting = { ...waitOptions, topic, cluster: values, signal: interrupt.signal };
     const reporter = values.wait
-      ? await (await import('./outcomeReporter.ts')).OutcomeReporter.start(service, waiting)
+      ? new (await import('./outcomeReporter.ts')).OutcomeReporter(service, waiting)
       : undefined;
     const pipeline = new PublishPipeline({
       service,
@@ -168,6 +168,13 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     });
     return await validateAndPublish({ ...query, reading, pipeline, interrupt, reporter, topicNames });
   });
+}
+
+function parseWaitOptions(values: { wait: boolean; timeout?: string; group?: string[]; workspace?: string }) {
+  const { wait, timeout, group, workspace } = values;
+  if (timeout !== undefined && !wait) throw new UsageError('--timeout requires --wait');
+  if (group !== undefined && !wait) throw new UsageError('--group requires --wait');
+  return { timeoutMs: parseDurationOption('--timeout', timeout ?? '30s'), groups: group ?? [], workspace };
 }
 
 function rejectOption(error: unknown): never {

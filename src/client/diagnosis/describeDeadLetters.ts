@@ -12,6 +12,7 @@ import {
 import type { ClusterService } from '../clusterService.ts';
 import { findTopicInfo } from '../connection/metadata.ts';
 import { toKafkaError } from '../errors.ts';
+import { HistoryReader } from '../history/historyReader.ts';
 import { listDeadLetterTopics, maxDeadLetterTopics, readLatestDeadLetter } from './latestDeadLetter.ts';
 import { ProgressReader } from './progressReader.ts';
 
@@ -41,7 +42,7 @@ export async function describeDeadLetters(
   try {
     const cluster = await service.metadata();
     const { topics } = cluster;
-    const names = listDeadLetterTopics(topics, groups);
+    const names = listDeadLetterTopics(topics, groups, await new HistoryReader(service).readFailures());
     if (names.length === 0) return [];
     const known = await service.offsets(names, { isolation: 'read_committed' });
     const incomplete = topics

@@ -1,6 +1,6 @@
-/** Finds the dead-letter topics of any Kafka by their names, and reads the reason of the newest message. */
+/** Finds the dead-letter topics of any Kafka, and reads the reason of the newest message. */
 
-import type { LatestDeadLetter } from '../../cluster/diagnosis/history/deadLetterLinks.ts';
+import type { FailureOverview, LatestDeadLetter } from '../../cluster/diagnosis/history/deadLetterLinks.ts';
 import { withEnvelopeHeaders } from '../../formats/messages/deadLetters/failureEnvelope.ts';
 import { readFailedGroup, readFailureReason } from '../../formats/messages/deadLetters/readFailure.ts';
 import { findDerivedTopics, isDeadLetterName } from '../../formats/naming/derivedTopics.ts';
@@ -20,15 +20,19 @@ export const maxDeadLetterTopics = 20;
 const tailOffsets = 10;
 const timeoutMs = 5_000;
 
+/** @param failures adds the topics in which an Eddy cluster has found dead letters, whatever their names */
 export function listDeadLetterTopics(
   topics: readonly { readonly name: string }[],
   groups: readonly { readonly groupId: string }[],
+  failures?: FailureOverview,
 ): readonly string[] {
   const names = topics.map(({ name }) => name);
   const derived = findDerivedTopics(new Set(names), new Set(groups.map(({ groupId }) => groupId)));
-  return names.filter((name) =>
-    derived.has(name) ? derived.get(name)?.kind === 'deadLetter' : isDeadLetterName(name),
-  );
+  const found = new Set(failures?.topics.filter((item) => item.hasDeadLetters).map(({ topic }) => topic));
+  return names.filter((name) => {
+    if (found.has(name)) return true;
+    return derived.has(name) ? derived.get(name)?.kind === 'deadLetter' : isDeadLetterName(name);
+  });
 }
 
 /**

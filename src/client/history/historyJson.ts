@@ -24,6 +24,7 @@ export function toHistoryJson(history: MessageHistory | null): object {
       state: delivery.state,
       count: delivery.count ?? null,
       exceptional: delivery.isExceptional,
+      passedOver: delivery.wasPassedOver,
       receivedAt: delivery.receivedAt ?? null,
       committedAt: delivery.committedAt ?? null,
       repeat: delivery.repeat ?? null,

@@ -2,12 +2,13 @@
  * Reads what happened to messages, from any cluster. An Eddy cluster reports its history. For another
  * cluster, the result contains only what the committed offsets prove.
  */
+import type { FailureOverview } from '../../cluster/diagnosis/history/deadLetterLinks.ts';
 import type { MessageHistory, PartitionExceptions } from '../../cluster/diagnosis/history/messageHistory.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { ExpiringCache } from '../auth/expiringCache.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { inBackground } from '../connection/inBackground.ts';
-import { localError } from '../errors.ts';
+import { KafkaError, localError } from '../errors.ts';
 import type { GroupDetail, PartitionOffset } from '../model.ts';
 import { queryEddy } from '../queryEddy.ts';
 import type { RecordWithHistory } from './historyJson.ts';
@@ -82,6 +83,20 @@ export class HistoryReader {
       lists.push(response.partitions);
     }
     return lists.flat();
+  }
+
+  /**
+   * The result is empty if the cluster does not report its history.
+   * @throws {KafkaError} if the cluster does not respond
+   */
+  async readFailures(): Promise<FailureOverview> {
+    const response = await queryEddy(this.#service, { type: 'readFailures' }, 'failures').catch(
+      (error: unknown) => {
+        // A cluster of 0.15.0 or earlier rejects the request.
+        if (!(error instanceof KafkaError) || error.name !== 'INVALID_REQUEST') throw error;
+      },
+    );
+    return response?.overview ?? { topics: [], earlyCommitters: [] };
   }
 }
 

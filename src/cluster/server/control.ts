@@ -18,6 +18,7 @@ import type { PartitionReplicas } from '../broker/replica/partitionReplicas.ts';
 import type { ClientList, PublisherList } from '../diagnosis/clientList.ts';
 import type { PartitionMessageCount } from '../diagnosis/clusterState.ts';
 import type { StoppedMembers } from '../diagnosis/connections/judgeConsumer.ts';
+import type { FailureOverview } from '../diagnosis/history/deadLetterLinks.ts';
 import type {
   MessageHistory,
   PartitionExceptions,
@@ -268,6 +269,7 @@ export type ClusterRequest =
   /** Reads the history of at most `maxHistoryOffsets` offsets. */
   | { readonly type: 'readHistory'; readonly partitions: readonly PartitionSpans[] }
   | { readonly type: 'listExceptions'; readonly topics: readonly string[] }
+  | { readonly type: 'readFailures' }
   | { readonly type: 'diagnose' }
   | { readonly type: 'listClients' }
   | { readonly type: 'listPublishers' }
@@ -290,6 +292,7 @@ export type ClusterResponse =
   | { readonly type: 'history'; readonly histories: readonly MessageHistory[] }
   /** Omits the partitions that are known to have no exceptional message. */
   | { readonly type: 'exceptions'; readonly partitions: readonly PartitionExceptions[] }
+  | { readonly type: 'failures'; readonly overview: FailureOverview }
   | { readonly type: 'diagnosis'; readonly report: DiagnosisReport }
   | { readonly type: 'clients'; readonly list: ClientList }
   /** The client ID for each requested position. */

@@ -11,7 +11,11 @@ import {
   describeInference,
 } from '../../cluster/diagnosis/history/describeDelivery.ts';
 import { compareOutcomes, judgeOutcome, type Outcome } from '../../cluster/diagnosis/history/judgeOutcome.ts';
-import type { GroupDelivery, MessageHistory } from '../../cluster/diagnosis/history/messageHistory.ts';
+import type {
+  GroupDelivery,
+  MessageHistory,
+  OffsetSpan,
+} from '../../cluster/diagnosis/history/messageHistory.ts';
 import { describeNote } from '../../cluster/diagnosis/progress/describeProgress.ts';
 import { findSkippableMessage } from '../../cluster/diagnosis/progress/findBlockingMessages.ts';
 import { isConnectSink, isStreamsApplication } from '../../cluster/diagnosis/progress/judgePartition.ts';
@@ -26,7 +30,10 @@ export interface PublishedMessages {
     readonly partition: number;
     readonly first: number;
     readonly last: number;
+    /** The offsets of other producers. */
+    readonly gaps?: readonly OffsetSpan[];
   }[];
+  readonly startedAt: number;
   /** The time of the acknowledgement, in milliseconds since the epoch. */
   readonly at: number;
 }
@@ -91,6 +98,7 @@ export function followMessages(
 export function describeUnattributedCopy(
   samples: readonly SampledMessage[],
   groupIds: readonly string[],
+  unlinkedCopy: PartitionOffset | undefined,
   l10n: FormattingLocalizer,
 ): Pick<SendProgress, 'deadLetter' | 'deadLetterNote'> {
   const links = samples.flatMap(({ history: { deliveries, deadLetters = [] } }) => {
@@ -105,11 +113,14 @@ export function describeUnattributedCopy(
     const text = l10n.t('{0}: {1}', label, link.reason ?? link.topic);
     return { deadLetter: link, deadLetterNote: text + describeInference(link, l10n) };
   }
-  const [deadLetter] = samples.flatMap(({ history }) => history.possibleDeadLetter ?? []);
+  const [deadLetter = unlinkedCopy] = samples.flatMap(({ history }) => history.possibleDeadLetter ?? []);
   if (deadLetter === undefined) return {};
   return {
     deadLetter,
-    deadLetterNote: l10n.t('This message or another one was forwarded to {0}.', deadLetter.topic),
+    deadLetterNote: l10n.t(
+      'Outcome unknown: this message or another one was forwarded to {0}.',
+      deadLetter.topic,
+    ),
   };
 }
 

@@ -14,20 +14,21 @@ import { findCommittedOffset } from '../../client/history/inferHistories.ts';
 import type { GroupDetail, PartitionOffset } from '../../client/model.ts';
 import type { SentOffsets } from '../../client/produce/send/sentOffsets.ts';
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
+import { maxHistoryOffsets } from '../../cluster/diagnosis/history/messageHistory.ts';
 import { isRebalancing } from '../../cluster/diagnosis/progress/isRebalancing.ts';
 import { isRetryName } from '../../formats/naming/derivedTopics.ts';
-import { FailureTopicWatch } from './failureTopicWatch.ts';
 import { isFinal } from './followMessages.ts';
 import type { MessageProgress, SendProgress } from './sendProgress.ts';
 import { SendTracker } from './sendTracker.ts';
 
+/** If groups are selected, it contains no others. */
 export interface SendOutcomes extends SendProgress {
   /** The number of the send's messages that each of `groups` has committed. */
   readonly committedCounts: ReadonlyMap<string, number>;
   /** The number of messages whose history was read. It is 0 if the cluster reports only offsets. */
   readonly sampleCount: number;
-  /** New retry copies and dead letters whose original is unknown. Empty if a group has failed. */
-  readonly unlinkedCopies: readonly PartitionOffset[];
+  /** The selected groups that do not read the topic, or do not exist. */
+  readonly missingGroups: readonly string[];
   /** The groups whose topics are unknown until their rebalance ends. */
   readonly joiningGroups: readonly string[];
   readonly completeness: Completeness;
@@ -47,32 +48,29 @@ const pollIntervalMs = { eddy: 100, other: 500 };
 export class OutcomeWaiter {
   readonly #service: ClusterService;
   readonly #topic: string;
-  readonly #failureTopics: FailureTopicWatch;
+  readonly #selected: readonly string[];
+  readonly #startedAt = Date.now();
   readonly #reader: ProgressReader;
   readonly #tracker: SendTracker;
   /** Another Kafka can be large and shared, so its other groups are described only once. */
   #groupIds: ReadonlySet<string> | undefined;
   #completeness: Completeness = 'unavailable';
 
-  /** Call it before the send. */
-  static async start(service: ClusterService, topic: string): Promise<OutcomeWaiter> {
-    return new OutcomeWaiter(
-      service,
-      topic,
-      await inBackground(() => FailureTopicWatch.start(service, topic)),
-    );
-  }
-
-  private constructor(service: ClusterService, topic: string, failureTopics: FailureTopicWatch) {
+  /**
+   * Call it before the send.
+   * @param selected the groups that count. If it is empty, all groups do.
+   */
+  constructor(service: ClusterService, topic: string, selected: readonly string[] = []) {
     this.#service = service;
     this.#topic = topic;
-    this.#failureTopics = failureTopics;
+    this.#selected = selected;
     this.#reader = new ProgressReader(service);
     this.#tracker = new SendTracker({
       history: new HistoryReader(service),
       l10n: englishFormatter,
       maxGroups: Number.POSITIVE_INFINITY,
       maxFollowMs: Number.POSITIVE_INFINITY,
+      maxExceptional: maxHistoryOffsets,
       describeGroup: (groupId) => service.describeGroup(groupId),
       listCodeGroups: () => [],
       now: Date.now,
@@ -80,22 +78,29 @@ export class OutcomeWaiter {
   }
 
   /**
-   * Returns the outcomes when they are settled, or else at the timeout or after a cancellation.
+   * Returns the outcomes when they can no longer change, or else at the timeout or after a cancellation.
    * @throws {KafkaError} immediately if it is not retriable, or if the last poll has failed
    */
   async wait(sent: SentOffsets, { timeoutMs, signal, onUpdate }: WaitOptions): Promise<SendOutcomes> {
-    const messages = { topic: this.#topic, partitions: sent.ranges, at: Date.now() };
+    const messages = {
+      topic: this.#topic,
+      partitions: sent.ranges,
+      startedAt: this.#startedAt,
+      at: Date.now(),
+    };
     const isEddy = (await this.#service.eddy()) !== undefined;
     this.#tracker.add(sendId, messages);
     let result: SendOutcomes | KafkaError = localError('UNKNOWN', 'The groups were not read.');
     const isDone = async (): Promise<boolean> => {
-      const wasSettled = !(result instanceof KafkaError) && result.isSettled;
+      const previous = result instanceof KafkaError ? undefined : result;
+      const wasSettled = previous?.isSettled === true && listWatchedGroups(previous).length === 0;
       result = await inBackground(() => this.#poll(sent, isEddy)).catch((error: unknown) => {
         if (error instanceof KafkaError && error.retriable) return error;
         throw error;
       });
       if (result instanceof KafkaError) return false;
       onUpdate?.(result);
+      if (listWatchedGroups(result).length > 0) return false;
       // A consumer that does not wait for its producer can commit just before its dead letter arrives.
       return result.isSettled && (wasSettled || !isEddy || result.groups.length === 0);
     };
@@ -106,24 +111,30 @@ export class OutcomeWaiter {
 
   async #poll(sent: SentOffsets, isEddy: boolean): Promise<SendOutcomes> {
     const groups = await this.#readGroups(isEddy);
-    const copies = await this.#failureTopics.listUnlinked();
     const historyError = await this.#tracker.update(groups);
     if (historyError !== undefined) throw historyError;
     const [progress] = this.#tracker.progress as readonly [SendProgress];
-    const hasDeadLetter = progress.groups.some(({ state }) => state === 'forwarded');
-    const unlinkedCopies = hasDeadLetter ? [] : copies;
+    const isSelected = ({ groupId }: { readonly groupId: string }): boolean =>
+      this.#selected.length === 0 || this.#selected.includes(groupId);
+    const running = progress.groups.filter(isSelected);
+    const stoppedGroups = progress.stoppedGroups?.filter(isSelected) ?? [];
     const joiningGroups = groups
+      .filter(isSelected)
       .filter((group) => isJoining(group) && !readsTopic(group, this.#topic))
       .map(({ groupId }) => groupId);
-    const isRetrying = unlinkedCopies.some((copy) => groups.some((group) => isRetryPending(group, copy)));
+    const found = [...[...running, ...stoppedGroups].map(({ groupId }) => groupId), ...joiningGroups];
+    const { deadLetter } = progress;
+    const isRetrying = deadLetter !== undefined && groups.some((group) => isRetryPending(group, deadLetter));
     return {
       ...progress,
+      groups: running,
+      stoppedGroups,
       committedCounts: new Map(groups.map((group) => [group.groupId, this.#countCommitted(group, sent)])),
       sampleCount: this.#tracker.countSamples(sendId),
-      unlinkedCopies,
+      missingGroups: this.#selected.filter((groupId) => !found.includes(groupId)),
       joiningGroups,
       completeness: this.#completeness,
-      isSettled: progress.groups.every(hasSettled) && joiningGroups.length === 0 && !isRetrying,
+      isSettled: running.every(hasSettled) && joiningGroups.length === 0 && !isRetrying,
     };
   }
 
@@ -157,9 +168,15 @@ export class OutcomeWaiter {
 }
 
 /** Returns true if a group was running, and each such group has committed without a sign of a failure. */
-export function isCleanlyCommitted({ groups, deadLetter, unlinkedCopies, isSettled }: SendOutcomes): boolean {
-  if (!isSettled || deadLetter !== undefined || unlinkedCopies.length > 0) return false;
+export function isCleanlyCommitted({ groups, deadLetter, missingGroups, isSettled }: SendOutcomes): boolean {
+  if (!isSettled || deadLetter !== undefined || missingGroups.length > 0) return false;
   return groups.length > 0 && groups.every(({ state }) => state === 'committed');
+}
+
+/** Returns the groups whose dead letter can still turn a clean outcome into a failure. */
+export function listWatchedGroups(outcomes: SendOutcomes): readonly string[] {
+  if (!isCleanlyCommitted(outcomes) || !outcomes.failureTopics?.length) return [];
+  return outcomes.groups.filter(({ mayBeHandling }) => mayBeHandling).map(({ groupId }) => groupId);
 }
 
 function hasSettled(progress: MessageProgress): boolean {

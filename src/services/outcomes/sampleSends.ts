@@ -6,12 +6,12 @@ import type { HistoryReader } from '../../client/history/historyReader.ts';
 import type { PartitionOffset } from '../../client/model.ts';
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 import type { OffsetSpan, PartitionExceptions } from '../../cluster/diagnosis/history/messageHistory.ts';
-import { clipSpans } from '../../cluster/diagnosis/history/spans.ts';
+import { clipSpans, listGaps } from '../../cluster/diagnosis/history/spans.ts';
 import type { PublishedMessages, SampledMessage } from './followMessages.ts';
 
 export type HistorySource = Pick<HistoryReader, 'listExceptions' | 'readRecorded'>;
 
-/** The limit of both the ordinary and the exceptional messages of one send. */
+/** The limit of the ordinary messages of one send, and by default of its exceptional ones. */
 const maxSamples = 24;
 
 /**
@@ -21,44 +21,39 @@ const maxSamples = 24;
 export async function sampleSends(
   source: HistorySource,
   sends: readonly PublishedMessages[],
+  maxExceptional = maxSamples,
 ): Promise<readonly (readonly SampledMessage[])[]> {
   const exceptions = await source.listExceptions(sends.map(({ topic }) => topic));
   if (exceptions === undefined) return sends.map(() => []);
-  const selections = sends.map((send) => selectPositions(send, exceptions));
+  const selections = sends.map((send) => selectPositions(send, exceptions, maxExceptional));
   const histories = [...((await source.readRecorded(selections.flat())) ?? [])];
-  return selections
-    .map((positions) =>
-      positions.flatMap((position) => {
-        const history = histories.shift();
-        return history === undefined ? [] : { ...position, history };
-      }),
-    )
-    .map(omitOtherPublishers);
-}
-
-/** Other producers can write between the messages of a send. The first sample is always one of the send. */
-function omitOtherPublishers(samples: readonly SampledMessage[]): readonly SampledMessage[] {
-  const own = samples[0]?.history.publisher;
-  if (own === undefined) return samples;
-  return samples.filter(({ history: { publisher = own } }) => publisher === own);
+  return selections.map((positions) =>
+    positions.flatMap((position) => {
+      const history = histories.shift();
+      return history === undefined ? [] : { ...position, history };
+    }),
+  );
 }
 
 function selectPositions(
   { topic, partitions }: PublishedMessages,
   exceptions: readonly PartitionExceptions[],
+  maxExceptional: number,
 ): readonly PartitionOffset[] {
   const ordinary = partitions.flatMap(({ partition, first, last }) =>
     [...new Set([first, last])].map((offset) => ({ topic, partition, offset })),
   );
-  const exceptional = partitions.flatMap(({ partition, first, last }) => {
+  const exceptional = partitions.flatMap(({ partition, first, last, gaps = [] }) => {
     const spans = exceptions.find((item) => isSamePartition(item, { topic, partition }))?.spans ?? [];
-    const newest = clipSpans(spans, { start: first, end: last + 1 }).slice(-maxSamples);
-    return newest.flatMap(listNewestOffsets).map((offset) => ({ topic, partition, offset }));
+    const own = listGaps(gaps, { start: first, end: last + 1 }).flatMap((range) => clipSpans(spans, range));
+    return listNewestOffsets(own, maxExceptional).map((offset) => ({ topic, partition, offset }));
   });
-  return [...ordinary.slice(-maxSamples), ...exceptional.slice(-maxSamples)];
+  return [...ordinary.slice(-maxSamples), ...exceptional.slice(-maxExceptional)];
 }
 
-function listNewestOffsets({ start, end }: OffsetSpan): readonly number[] {
-  const length = Math.min(end - start, maxSamples);
-  return Array.from({ length }, (_, index) => end - length + index);
+function listNewestOffsets(spans: readonly OffsetSpan[], maxCount: number): readonly number[] {
+  const offsets: number[] = [];
+  for (const { start, end } of spans.toReversed())
+    for (let offset = end - 1; offset >= start && offsets.length < maxCount; offset--) offsets.push(offset);
+  return offsets.reverse();
 }

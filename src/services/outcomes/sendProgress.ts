@@ -13,6 +13,8 @@ export interface SendProgress {
   readonly deadLetterNote?: string | undefined;
   /** The position of that copy. */
   readonly deadLetter?: PartitionOffset | undefined;
+  /** The topics that can receive the dead letters of these messages. */
+  readonly failureTopics?: readonly string[];
   /** False after the time limit. The groups then show their last observed state. */
   readonly isFollowed: boolean;
 }
@@ -30,6 +32,8 @@ export interface MessageProgress extends Outcome {
   readonly kind: 'consumer' | 'streams' | 'sink' | 'share';
   /** True if the group has published a copy, and has not committed all messages yet. */
   readonly isUncommitted?: boolean;
+  /** True if the group can commit before its handler ends, and has not committed a later message. */
+  readonly mayBeHandling?: boolean;
   /**
    * The time from the acknowledgement to the observation of this state. Kafka does not report the time of a
    * commit, so for `committed` it is an upper bound.

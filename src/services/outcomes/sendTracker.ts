@@ -8,7 +8,11 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import { readsTopic } from '../../client/groups/groupsOfTopic.ts';
+import type { HistoryReader } from '../../client/history/historyReader.ts';
+import { findCommittedOffset } from '../../client/history/inferHistories.ts';
 import type { GroupDetail, PartitionOffset } from '../../client/model.ts';
+import type { FailureOverview } from '../../cluster/diagnosis/history/deadLetterLinks.ts';
+import { historyResolutionMs } from '../../cluster/diagnosis/history/deliveryLog.ts';
 import type { PolledGroup } from '../clusters/live/clusterSnapshot.ts';
 import { sortLeftoversLast } from '../clusters/live/sortLeftoversLast.ts';
 import { findAckHint, type ListenerSource } from '../project/findAckHint.ts';
@@ -23,12 +27,13 @@ import { type HistorySource, sampleSends } from './sampleSends.ts';
 import type { MessageProgress, SendProgress, StoppedGroup } from './sendProgress.ts';
 
 interface TrackerHost {
-  readonly history: HistorySource;
+  readonly history: HistorySource & Pick<HistoryReader, 'readFailures'>;
   readonly code?: ListenerSource | undefined;
   readonly l10n: FormattingLocalizer;
   /** Replaces the limit of the groups that have their own line. */
   readonly maxGroups?: number;
   readonly maxFollowMs?: number;
+  readonly maxExceptional?: number;
   /** Describes a group with its progress. */
   describeGroup(groupId: string): Promise<GroupDetail>;
   listCodeGroups(): readonly string[];
@@ -43,6 +48,11 @@ interface TrackedSend {
   /** The groups that existed at the time of the send. */
   initialGroups: ReadonlySet<string>;
   samples: readonly SampledMessage[];
+  failureTopics: readonly string[];
+  /** A copy with an unknown original that appeared while a group may have been handling the messages. */
+  unlinkedCopy?: PartitionOffset | undefined;
+  /** The time at which all groups were first seen to have finished. */
+  finishedAt?: number | undefined;
   omittedGroups: number;
   /** False until all groups have been read. An empty list would mean that no group reads the topic. */
   isKnown: boolean;
@@ -55,6 +65,7 @@ const defaultMaxFollowMs = 30 * 60_000;
 export class SendTracker {
   readonly #host: TrackerHost;
   readonly #sends = new Map<string, TrackedSend>();
+  #earlyCommitters: readonly string[] = [];
 
   constructor(host: TrackerHost) {
     this.#host = host;
@@ -68,7 +79,8 @@ export class SendTracker {
         groups: [...send.groups.values()],
         stoppedGroups: this.#listStopped(send),
         omittedGroups: send.omittedGroups,
-        ...describeUnattributedCopy(send.samples, [...send.groups.keys()], this.#host.l10n),
+        ...describeUnattributedCopy(send.samples, [...send.groups.keys()], findDoubt(send), this.#host.l10n),
+        failureTopics: send.failureTopics,
         isFollowed: this.#isFollowed(send),
       }));
   }
@@ -81,6 +93,7 @@ export class SendTracker {
       stoppedGroups: new Map(),
       initialGroups: new Set(),
       samples: [],
+      failureTopics: [],
       omittedGroups: 0,
       isKnown: false,
     });
@@ -207,10 +220,18 @@ export class SendTracker {
   /** Runs after the groups were described, so that a commit never appears without its retries. */
   async #readHistory(): Promise<KafkaError | undefined> {
     const sends = this.#followedSends;
+    if (sends.length === 0) return undefined;
     const messages = sends.map((send) => send.messages);
     try {
-      const samples = await sampleSends(this.#host.history, messages);
-      for (const [index, send] of sends.entries()) send.samples = samples[index] ?? send.samples;
+      const { history, maxExceptional } = this.#host;
+      // In this order, a copy that becomes linked between the two requests is in at least one response.
+      const failures = await history.readFailures();
+      const samples = await sampleSends(history, messages, maxExceptional);
+      this.#earlyCommitters = failures.earlyCommitters;
+      for (const [index, send] of sends.entries()) {
+        send.samples = samples[index] ?? send.samples;
+        applyFailures(send, failures);
+      }
       return undefined;
     } catch (error) {
       // The previous samples remain, because the offsets alone would hide a known retry.
@@ -222,9 +243,16 @@ export class SendTracker {
     const { code, l10n } = this.#host;
     const previous = groups.get(group.groupId) ?? stoppedGroups.get(group.groupId)?.progress;
     const progress = followMessages(group, messages, { now: this.#host.now(), l10n, previous, samples });
-    if (isFinal(progress)) return progress;
+    if (isFinal(progress)) return { ...progress, mayBeHandling: this.#mayBeHandling(group, messages) };
     const hint = findAckHint(group.progress, messages.topic, code, l10n);
     return hint === undefined ? progress : { ...progress, note: `${progress.note} ${hint}`.trimStart() };
+  }
+
+  #mayBeHandling(group: GroupDetail, { topic, partitions }: PublishedMessages): boolean {
+    if (!this.#earlyCommitters.includes(group.groupId)) return false;
+    return partitions.some(
+      ({ partition, last }) => findCommittedOffset(group, { topic, partition }) === last + 1,
+    );
   }
 
   #listStopped({ stoppedGroups }: TrackedSend): readonly StoppedGroup[] {
@@ -250,7 +278,9 @@ export class SendTracker {
     if (state === 'stopped') {
       // The first description can be older than the send, so the time of a departure is better evidence.
       const fact = group.progress?.fact;
-      return fact?.type === 'departed' ? fact.at < send.messages.at : !send.groups.has(groupId);
+      const { startedAt } = send.messages;
+      if (fact?.type === 'disconnected') return fact.at + (fact.exitDelayMs ?? 0) < startedAt;
+      return fact?.type === 'departed' ? fact.at < startedAt : !send.groups.has(groupId);
     }
     if (group.progress?.status !== 'stopped') return false;
     // Each test run can read or miss the messages. One line remains for each of these outcomes.
@@ -259,7 +289,13 @@ export class SendTracker {
   }
 
   #apply(groups: readonly GroupDetail[]): void {
-    for (const send of this.#followedSends) for (const group of groups) this.#place(group, send);
+    for (const send of this.#followedSends) {
+      const { size } = send.groups;
+      for (const group of groups) this.#place(group, send);
+      if (send.groups.size > size) send.finishedAt = undefined;
+      const isOpen = [...send.groups.values()].some((group) => !isFinal(group) || group.mayBeHandling);
+      send.finishedAt = isOpen ? undefined : (send.finishedAt ?? this.#host.now());
+    }
   }
 
   #place(group: GroupDetail, send: TrackedSend): void {
@@ -294,6 +330,26 @@ function advanceStartOffsets(group: GroupDetail): GroupDetail {
     return isFinished ? { ...item, startOffset: item.end } : item;
   });
   return { ...group, partitions };
+}
+
+/** A failure topic that is named after another topic does not count. */
+function applyFailures(send: TrackedSend, { topics }: FailureOverview): void {
+  const { messages, finishedAt = Number.POSITIVE_INFINITY } = send;
+  const source = topics.find(({ topic }) => topic === messages.topic)?.owner ?? messages.topic;
+  const relevant = topics.filter(({ topic, owner = source }) => topic !== messages.topic && owner === source);
+  const copies = relevant
+    .flatMap(({ unlinked }) => unlinked ?? [])
+    .filter(({ at }) => at >= messages.startedAt);
+  // A consumer that does not wait for its producer can commit just before its dead letter arrives.
+  const copy = copies.find(({ at }) => at <= finishedAt + historyResolutionMs);
+  send.failureTopics = relevant.map(({ topic }) => topic);
+  // The cluster reports only the newest copy of a topic, which can hide an earlier one.
+  if (copy !== undefined || copies.length === 0) send.unlinkedCopy = copy;
+}
+
+/** Returns the unlinked copy if a group can have written it, and has no known copy. */
+function findDoubt({ groups, unlinkedCopy }: TrackedSend): PartitionOffset | undefined {
+  return [...groups.values()].some(({ copy }) => copy === undefined) ? unlinkedCopy : undefined;
 }
 
 function hasOtherLine({ groups }: TrackedSend, groupId: string, state: MessageProgress['state']): boolean {

@@ -66,8 +66,8 @@ describe('sending dead letters back', () => {
       {
         records,
         isPartial: false,
-        createSentCheck: () => () => false,
-        onSent: (batch) => void sent.push(...batch),
+        createSentCheck: () => () => undefined,
+        mark: (batch, mark) => void (mark === 'sent' && sent.push(...batch)),
       },
       client,
       {

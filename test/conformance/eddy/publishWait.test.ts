@@ -1,6 +1,8 @@
 /** `publish --wait` with real consumers, and the suggestions for a group that does not exist. */
 import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { EachMessagePayload } from 'kafkajs';
+import { historyResolutionMs } from '../../../src/cluster/diagnosis/history/deliveryLog.ts';
 import { isEddy, isKafkaAtLeast } from '../cluster.ts';
 import { connectConsumer, connectProducer, createTopic } from '../kafkajs/clients.ts';
 import { createShareGroup, ShareMember } from '../raw/shareMember.ts';
@@ -13,8 +15,9 @@ type Handler = (payload: EachMessagePayload) => Promise<unknown>;
 
 describe('publish --wait', () => {
   const clean = cleanUp();
+  // This folder is not a project, so the command scans no code.
   const publish = (topic: string, input: string, ...options: readonly string[]) =>
-    run(['publish', topic, '--wait', ...options], input);
+    run(['publish', topic, '--wait', ...options], input, import.meta.dirname);
 
   async function consume(topic: string, handle?: Handler, autoCommit = true) {
     const groupId = unique('billing');
@@ -114,13 +117,79 @@ describe('publish --wait', () => {
     const first = await publish(topic, 'bad\n');
     assert.equal(outputLines(first)[1], `${groupId} failed: no stock`);
     const [, command = ''] = /run: eddy (.*) --bootstrap-servers /.exec(first.stdout) ?? [];
-    const letter = (await run([...command.split(' '), '--format', 'json'])).stdout;
+    const letter = (await run(command.split(' '))).stdout;
+    assert.match(letter, /dead-letter-reason/);
     const resent = await publish(topic, letter, '--reset-retries');
     assert.match(resent.stdout, /failed: no stock\n.* --from 1 /);
     const withOldHeaders = await publish(topic, letter);
     assert.match(withOldHeaders.stderr, /a new failure can be missing.*--reset-retries/);
     assert.deepEqual([first.code, resent.code, withOldHeaders.code], [1, 1, 1]);
     assert.equal((await publish(topic, 'good\n')).code, 0);
+  });
+
+  it('counts only the selected groups, and fails if one of them is not running', async () => {
+    const [topic, stopped] = [await createTopic(clean), [unique('audit'), unique('audit')]];
+    for (const name of stopped)
+      await openClient(clean).admin.alterGroupOffsets(name, [{ topic, partition: 0, offset: 0 }]);
+    const { groupId } = await consume(topic);
+    const all = await publish(topic, 'good\n');
+    assert.match(outputLines(all)[2] ?? '', /^2 stopped groups: \S*audit\S*, \S*audit\S*$/);
+    const slow = await consume(topic, undefined, false);
+    const select = (...names: readonly string[]) =>
+      publish(topic, 'good\n', ...names.flatMap((name) => ['--group', name]));
+    const [own, withStopped, withTypo] = [
+      await select(groupId),
+      await select(groupId, ...stopped.slice(1)),
+      await select(groupId, 'biling'),
+    ];
+    assert.deepEqual([all.code, own.code, withStopped.code, withTypo.code], [0, 0, 1, 1]);
+    assert.ok(!own.stdout.includes(slow.groupId), own.stdout);
+    assert.match(withStopped.stdout, /has no running consumers/);
+    assert.match(withTypo.stdout, /^biling is not a known group of this topic$/m);
+    assert.equal((await run(['publish', topic, '--group', groupId], 'good\n')).code, 2);
+  });
+
+  it('watches the dead-letter topic after a commit, once a dead letter has followed one', async function () {
+    if (!isEddy()) this.skip();
+    const [topic, producer] = [await createTopic(clean), await connectProducer(clean)];
+    const dead = await createNamedTopic(`${topic}-dlq`);
+    const { groupId } = await consume(topic);
+    const fail = () => producer.send({ topic: dead, messages: [{ value: 'wrapped' }] });
+    const before = await publish(topic, 'one\n', '--timeout', '1h');
+    // The history joins the times of events that are closer than this.
+    await sleep(2 * historyResolutionMs);
+    await fail();
+    const quiet = await publish(topic, 'two\n', '--timeout', '2s');
+    assert.match(quiet.stderr, /can commit before the handler ends/);
+    assert.equal(quiet.stdout.match(/committed it/g)?.length, 1);
+    const awaitCommit = (offset: number) =>
+      eventually('the commit', async () => {
+        const { partitions } = await openClient(clean).describeGroup(groupId);
+        return partitions[0]?.committed === offset || undefined;
+      });
+    const overtaken = publish(topic, 'three\n', '--timeout', '1h');
+    await awaitCommit(3);
+    await producer.send({ topic, messages: [{ value: 'four' }] });
+    assert.deepEqual([before.code, quiet.code, (await overtaken).code], [0, 0, 0]);
+    const failed = publish(topic, 'five\n', '--timeout', '1h');
+    await awaitCommit(5);
+    await fail();
+    assert.equal((await failed).code, 1);
+  });
+
+  it('has an unknown outcome if a dead letter without an original is among linked ones', async function () {
+    if (!isEddy()) this.skip();
+    const [topic, producer] = [await createTopic(clean), await connectProducer(clean)];
+    const dead = await createNamedTopic(`${topic}-dlt`);
+    const headers = { 'dead-letter-topic': 'other', 'dead-letter-partition': '0', 'dead-letter-offset': '0' };
+    const linked = Array.from({ length: 20 }, () => ({ value: 'x', headers }));
+    // An old timestamp prevents a link by time.
+    await consume(topic, () =>
+      producer.send({ topic: dead, messages: [{ value: 'wrapped', timestamp: '1000' }, ...linked] }),
+    );
+    const { code, stdout } = await publish(topic, 'bad\n');
+    assert.match(stdout, /^Outcome unknown: .*\n.* --from 0 /m);
+    assert.equal(code, 1);
   });
 
   it('finds one failure in the middle of a large input', async function () {
@@ -159,7 +228,7 @@ describe('publish --wait', () => {
     assert.equal(outputLines(failed)[1], `${groupId} failed`);
     const retried = await publish(topic, 'flaky\n');
     assert.ok(
-      retried.stdout.includes(`may have failed, because ${retries} has a new message`),
+      retried.stdout.includes(`Outcome unknown: this message or another one was forwarded to ${retries}.`),
       retried.stdout,
     );
     assert.deepEqual([failed.code, retried.code], [1, 1]);

@@ -14,14 +14,18 @@ const usesBundle = (process.env.EDDY_CLI ?? process.env.EDDY_CLUSTER) === 'dist'
 export const cli = join(root, usesBundle ? 'dist/cli.cjs' : 'src/cli/cli.ts');
 
 export function start(...args: readonly string[]): ChildProcess {
+  return startIn(undefined, args);
+}
+
+function startIn(cwd: string | undefined, args: readonly string[]): ChildProcess {
   const [command = '', ...rest] = args;
   // The test's own connection options take precedence.
   const servers = args.includes('--config') ? [] : ['--bootstrap-servers', bootstrapServers().join(',')];
-  return spawn(process.execPath, [cli, command, ...servers, ...rest]);
+  return spawn(process.execPath, [cli, command, ...servers, ...rest], { cwd });
 }
 
-export async function run(args: readonly string[], input = ''): Promise<CliResult> {
-  const child = start(...args);
+export async function run(args: readonly string[], input = '', cwd?: string): Promise<CliResult> {
+  const child = startIn(cwd, args);
   child.stdin?.end(input);
   return await waitForResult(child);
 }

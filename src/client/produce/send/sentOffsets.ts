@@ -1,4 +1,6 @@
 /** Summarizes the acknowledged messages of one topic, without an object for each message. */
+import type { OffsetSpan } from '../../../cluster/diagnosis/history/messageHistory.ts';
+import { replaceSpan } from '../../../cluster/diagnosis/history/spans.ts';
 import type { SentRecord } from '../../model.ts';
 
 interface SentOffsetRange {
@@ -6,7 +8,11 @@ interface SentOffsetRange {
   first: number;
   last: number;
   count: number;
+  /** The offsets that other producers have written in between. Later ones than the limit are omitted. */
+  gaps?: OffsetSpan[];
 }
+
+const maxGapsPerPartition = 1_000;
 
 export class SentOffsets {
   readonly #ranges = new Map<number, SentOffsetRange>();
@@ -25,6 +31,10 @@ export class SentOffsets {
 
   add({ partition, offset, inSync, replicas }: SentRecord): void {
     const range = this.#ranges.get(partition) ?? { partition, first: offset, last: offset, count: 0 };
+    if (offset > range.last + 1) {
+      range.gaps ??= [];
+      if (range.gaps.length < maxGapsPerPartition) range.gaps.push({ start: range.last + 1, end: offset });
+    } else if (range.gaps !== undefined) replaceSpan(range.gaps, { start: offset, end: offset + 1 });
     range.first = Math.min(range.first, offset);
     range.last = Math.max(range.last, offset);
     range.count += 1;

@@ -64,6 +64,11 @@ export class Connection {
     return explainClosure(this.closure, { now, neverLeaves, hasExited, silentMs });
   }
 
+  /** The time of the closure, if the process has exited. The exit itself is noticed up to a second later. */
+  get exitedAt(): number | undefined {
+    return this.processState?.exitedAt === undefined ? undefined : this.closure?.at;
+  }
+
   /** The certainty of `groupIds`. A process that runs several groups does not identify one of them. */
   get certainty(): 'known' | 'inferred' | 'unknown' {
     if (this.groupIds.length === 0) return 'unknown';

@@ -41,6 +41,22 @@ export interface DeadLetterLinks {
   readonly possibleDeadLetter?: (TopicPartition & { readonly offset: number }) | undefined;
 }
 
+/** A retry or dead-letter topic, according to its name or to the headers of its messages. */
+export interface FailureTopic {
+  readonly topic: string;
+  /** The topic that it is named after. */
+  readonly owner: string | undefined;
+  readonly hasDeadLetters: boolean;
+  /** The newest message of an application whose original is unknown, with the time of its append. */
+  readonly unlinked: (TopicPartition & { readonly offset: number; readonly at: number }) | undefined;
+}
+
+export interface FailureOverview {
+  readonly topics: readonly FailureTopic[];
+  /** The groups whose commit of a message can precede the end of its handler. */
+  readonly earlyCommitters: readonly string[];
+}
+
 /** The newest message of a dead-letter topic. */
 export interface LatestDeadLetter {
   readonly topic: string;

@@ -29,6 +29,8 @@ interface RecordedPartition extends TopicPartition {
   leaderEpoch: number;
 }
 
+type MessageOffset = TopicPartition & { readonly offset: number };
+
 interface Append extends TopicPartition {
   readonly leaderEpoch: number;
   readonly firstOffset: number;
@@ -43,10 +45,13 @@ const minSpansPerList = 2;
 const maxRoundMs = 3;
 const maxRounds = 1_000;
 const maxEvictedOwners = 20_000;
+const maxEarlyCommitters = 1_000;
 
 export class DeliveryHistory {
   readonly handovers = new Handovers();
   readonly outages = new CoordinatorOutages();
+  /** The groups whose handler is known to have ended only when they commit a later message. */
+  readonly earlyCommitters = new BoundedMap<string, true>(maxEarlyCommitters);
   readonly #topics = new Map<string, Map<number, RecordedPartition>>();
   readonly #rounds = new BoundedMap<string, SeekRound>(maxRounds);
   /** Once it is full, any owner can have lost a log. */
@@ -66,16 +71,14 @@ export class DeliveryHistory {
   }
 
   /**
-   * Returns true if a group had received the message at the time of an event, and had not committed it yet.
+   * Returns true if a group had received the message at the time of an event, and may not have finished it.
    * @param getDelayMs returns the time from that event to a recorded time
    */
-  wasProcessing(
-    message: TopicPartition & { readonly offset: number },
-    getDelayMs: (at: number) => number,
-  ): boolean {
+  wasProcessing(message: MessageOffset, getDelayMs: (at: number) => number): boolean {
     const recorders = this.find(message)?.recorders;
     const wasUncommitted = (groupId: string): boolean => {
-      const commit = findSpan(recorders?.get(groupId)?.log.commits ?? [], message.offset);
+      const offset = this.earlyCommitters.has(groupId) ? message.offset + 1 : message.offset;
+      const commit = findSpan(recorders?.get(groupId)?.log.commits ?? [], offset);
       return commit === undefined || getDelayMs(commit.at) >= -historyResolutionMs;
     };
     return [...(recorders?.values() ?? [])].some(({ owner, log, reader }) => {
@@ -85,6 +88,21 @@ export class DeliveryHistory {
       const groupIds = typeof owner === 'string' ? [owner] : reader?.connection.groupIds;
       return groupIds?.some(wasUncommitted);
     });
+  }
+
+  /**
+   * Learns from the first copy of a failed message which groups commit before their handler ends.
+   * @param original without it, each group's last message at that time can be the original
+   */
+  addCopy(topic: string, original: MessageOffset | undefined, getDelayMs: (at: number) => number): void {
+    const messages = original === undefined ? this.#listLastReceived(topic, getDelayMs) : [original];
+    if (messages.some((message) => this.wasProcessing(message, getDelayMs))) return;
+    for (const { offset, ...partition } of messages)
+      for (const [owner, { log }] of this.find(partition)?.recorders ?? []) {
+        const receipt = findSpan(log.received, offset);
+        if (typeof owner === 'string' && receipt && getDelayMs(receipt.at) <= 0)
+          this.earlyCommitters.set(owner, true);
+      }
   }
 
   observe(activity: ClientActivity): void {
@@ -147,10 +165,21 @@ export class DeliveryHistory {
 
   removeGroup(groupId: string): void {
     for (const partition of this.#listPartitions()) removeRecorder(partition, groupId);
+    this.earlyCommitters.delete(groupId);
+  }
+
+  #listLastReceived(topic: string, getDelayMs: (at: number) => number): readonly MessageOffset[] {
+    return [...(this.#topics.get(topic)?.values() ?? [])].flatMap(({ partition, recorders }) =>
+      [...recorders.values()]
+        .flatMap(({ log }) => log.received.findLast(({ at }) => getDelayMs(at) <= 0) ?? [])
+        .map(({ end }) => ({ topic, partition, offset: end - 1 })),
+    );
   }
 
   #addCommitRequest(commit: CommitSent): void {
     this.handovers.addCommitRequest(commit);
+    // By default, librdkafka stores an offset before the handler starts, and commits it on a timer.
+    if (commit.client.family === 'librdkafka') this.earlyCommitters.set(commit.groupId, true);
     const recorders = this.find(commit)?.recorders;
     const recorder = recorders?.get(commit.groupId);
     if (recorders === undefined || recorder === undefined) return;

@@ -38,6 +38,7 @@ function describeState(delivery: GroupDelivery, l10n: ProgressLocalizer): string
     case 'received':
       return isRepeated ? l10n.t('received {0} times', l10n.count(count)) : l10n.t('received');
     case 'committed':
+      if (delivery.wasPassedOver) return l10n.t('committed only with a later message');
       return isRepeated ? l10n.t('committed after {0} deliveries', l10n.count(count)) : l10n.t('committed');
     case 'skipped':
       return count > 0 ? l10n.t('skipped by an offset reset') : l10n.t('skipped without being received');
@@ -59,7 +60,6 @@ export function describeDelivery(delivery: GroupDelivery, l10n: ProgressLocalize
   if (repeat?.reason === 'seek' && delivery.count === 2 && repeat.failedBroker === undefined)
     sentences.push(l10n.t('A single seek can also follow a pause, or the failure of an earlier message.'));
   if (committedAt !== undefined) sentences.push(l10n.t('Committed past it at {0}.', l10n.time(committedAt)));
-  if (delivery.wasPassedOver) sentences.push(l10n.t('That commit was for a later message.'));
   if (gap !== undefined) sentences.push(describeHistoryGap(gap, l10n));
   return sentences.join(' ');
 }

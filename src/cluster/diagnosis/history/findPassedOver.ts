@@ -14,8 +14,6 @@ export interface TimedOffset {
 
 /** These clients fetch no later message while the handler runs. */
 const pollingFamilies: readonly (ClientFamily | undefined)[] = ['java', 'kafkajs'];
-/** Other clients fetch during a slow handler, so only a prompt commit shows that it had returned. */
-const maxPromptCommitMs = 2_000;
 /** Newer messages can have waited for the default commit interval of 5 s. */
 const maxNormalWaitMs = 6_000;
 
@@ -33,8 +31,7 @@ export function findPassedOver(
   const latest = receipts.pop();
   if (latest === undefined || latest.at < overdue.at) return undefined;
   const last = receipts.findLast(({ at }) => latest.at - at > maxNormalWaitMs);
-  // Under steady traffic, the commit of a slow handler also follows a message promptly.
-  const isCausedByLatest = commit.at - latest.at <= maxPromptCommitMs && last === receipts.at(-1);
-  if (!pollingFamilies.includes(family) && !isCausedByLatest) return undefined;
-  return last && { start: overdue.offset, end: last.end };
+  if (last === undefined) return undefined;
+  // With other clients, the messages behind the overdue one can have waited for a slow handler.
+  return { start: overdue.offset, end: pollingFamilies.includes(family) ? last.end : overdue.offset + 1 };
 }

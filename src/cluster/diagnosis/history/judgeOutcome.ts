@@ -47,7 +47,9 @@ export interface Outcome {
 
 export function judgeOutcome(delivery: GroupDelivery): Outcome {
   const { copies = [] } = delivery;
-  const deadLetter = copies.findLast(({ link }) => link.kind === 'deadLetter');
+  const deadLetters = copies.filter(({ link }) => link.kind === 'deadLetter');
+  // After a single delivery, a further dead letter is a failure of the first one's reader.
+  const deadLetter = deadLetters.at(delivery.repeat === undefined ? 0 : -1);
   const failure = deadLetter ?? copies.findLast(({ link }) => link.kind === 'unknown');
   if (failure !== undefined) return { state: 'forwarded', copy: failure.link };
   const retries = copies.map(({ link, retry }) => ({

@@ -8,15 +8,14 @@ import { addFailureDoubt, describeSharedRepeat } from '../history/describeDelive
 import type { ProgressLocalizer } from '../progressLocalizer.ts';
 import { describeMetadataDelay } from './addedPartitions.ts';
 import { describeDeparture, describeDisconnect } from './describeDeparture.ts';
+import { describePause } from './describePause.ts';
 import {
   type BatchFact,
   findIdleReason,
   type GroupProgress,
-  type HoldReason,
   hasAbsentConsumer,
   isTimeout,
   isUnintendedSkip,
-  type PauseFact,
   type PlainFactType,
   type Progress,
   type ProgressFact,
@@ -47,12 +46,14 @@ export function describeNotableStatus(
   if (status !== 'reading' && status !== 'caught-up') return getStatusName(status, l10n);
   if (findIdleReason(fact) === 'silent') return l10n.t('no heartbeats');
   if (isUnintendedSkip(fact)) return l10n.t('skipped messages');
+  if (fact?.type === 'unknownActivity') return l10n.t('activity unknown');
   if (fact?.type === 'noLeader') return l10n.t('no leader');
   if (fact?.type === 'lagGrowing') return l10n.t('falling behind');
   if (fact?.type === 'redeliveredAndCommitted' && fact.failedBroker === undefined)
     return isTimeout(fact.reason)
       ? l10n.t('received again after a timeout')
       : l10n.t('committed after retries');
+  if (fact?.type === 'passedOver') return l10n.t('committed only with a later message');
   if (fact?.type === 'redelivered') return l10n.t('received again');
   return hasNoMessages ? l10n.t('no messages yet') : undefined;
 }
@@ -117,6 +118,16 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
     case 'redelivered':
     case 'redeliveredAndCommitted':
       return describeRedelivery(fact, l10n);
+    case 'passedOver':
+      return l10n.t(
+        'Offset {0} was overdue, and was committed only with a later message at {1}.',
+        fact.offset,
+        l10n.time(fact.at),
+      );
+    case 'unknownActivity':
+      return l10n.t(
+        'Messages wait, and Eddy cannot see whether the consumers of a share group work on them.',
+      );
     case 'backoff':
       return l10n.t(
         'Received offset {0} at {1}. A wait is normal on a retry topic.',
@@ -189,40 +200,6 @@ function describeLateStart(
   return isInAddedPartition
     ? l10n.t('Partitions were added, and it started at their end. Skipped messages: {0}.', total)
     : l10n.t('Started at offset {0}. Earlier messages that it has not received: {1}.', offset, total);
-}
-
-function describePause({ type, at, holdReason = 'always' }: PauseFact, l10n: ProgressLocalizer): string {
-  const time = l10n.time(at);
-  switch (type) {
-    case 'paused':
-      return l10n.t('Has sent no heartbeat since {0}. Eddy keeps it in the group while you debug.', time);
-    case 'held':
-      return describeHeldSilence(holdReason, time, l10n);
-    case 'possiblyPaused':
-      return l10n.t(
-        'May be paused in the debugger. It sends heartbeats, but a message has waited since {0}.',
-        time,
-      );
-    case 'rejoinedAfterPause':
-      return l10n.t('Left the group at {0} after a pause, so it may have processed messages twice.', time);
-  }
-}
-
-function describeHeldSilence(reason: HoldReason, time: string, l10n: Localizer): string {
-  switch (reason) {
-    case 'always':
-      return l10n.t(
-        'Has sent no heartbeat since {0}, so it is paused or blocked. Eddy keeps it in the group because of --hold-paused-clients.',
-        time,
-      );
-    case 'process':
-      return l10n.t(
-        'Has sent no heartbeat since {0}, so it is paused or blocked. Eddy keeps it in the group because a debugger may be attached.',
-        time,
-      );
-    case 'user':
-      return l10n.t('Has sent no heartbeat since {0}, so it is paused or blocked.', time);
-  }
 }
 
 function describeClientLimits(settings: readonly string[], l10n: Localizer): string {

@@ -178,6 +178,8 @@ export type ProgressFact =
       readonly type: 'redelivered' | 'redeliveredAndCommitted';
       readonly others?: readonly (TopicPartition & Pick<Redelivery, 'offset' | 'isShared'>)[];
     } & Redelivery)
+  /** The commit of the message was overdue, and came at `at` with a later message. */
+  | { readonly type: 'passedOver'; readonly offset: number; readonly at: number }
   /** The consumer has received a message of a retry topic, where it normally waits until that is due. */
   | { readonly type: 'backoff'; readonly offset: number; readonly at: number }
   | { readonly type: 'transaction'; readonly transactionalId: string | undefined; readonly at: number }
@@ -195,7 +197,12 @@ export type ProgressFact =
   /** Consumers of several groups have this client ID, and their fetches cannot be distinguished. */
   | { readonly type: 'sharedClientId'; readonly clientId: string }
   /** The consumer has closed its connections without leaving. `at` is its last heartbeat. */
-  | ({ readonly type: 'disconnected'; readonly at: number } & Disconnect)
+  | ({
+      readonly type: 'disconnected';
+      readonly at: number;
+      /** The time from `at` to the exit of its process, if that is known. */
+      readonly exitDelayMs?: number | undefined;
+    } & Disconnect)
   /** The member is connected, but sends neither heartbeats nor fetches. `at` is its last heartbeat. */
   | { readonly type: 'silent'; readonly at: number }
   | DepartureFact
@@ -213,6 +220,8 @@ export type ProgressFact =
     }
   | { readonly type: 'noPartitions'; readonly topics: readonly string[] }
   | { readonly type: 'idleMembers'; readonly count: number; readonly memberCount: number }
+  /** Messages wait for a share group that has not been seen to advance. Its fetches are not observed. */
+  | { readonly type: 'unknownActivity' }
   | { readonly type: PlainFactType };
 
 /**

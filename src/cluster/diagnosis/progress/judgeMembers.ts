@@ -55,7 +55,8 @@ function judgeOwner(
   if (stoppedAt !== undefined) {
     const unfinished = view.history.wait?.receivedAt === undefined ? undefined : view;
     const disconnect = judgeDisconnect(index.findCloseReason(memberId, now), unfinished);
-    return stopped({ type: 'disconnected', at: stoppedAt, ...disconnect });
+    const exitDelayMs = index.findExitDelayMs(memberId);
+    return stopped({ type: 'disconnected', at: stoppedAt, exitDelayMs, ...disconnect });
   }
   const verdict = judgePartition(view, measurement);
   if (index.awaitsReconnect(memberId))

@@ -5,7 +5,13 @@ import { type GroupState, isSamePartition } from '../clusterState.ts';
 import { isSinkClientId } from '../connect/parseConnectClientId.ts';
 import { findSkip } from './findSkip.ts';
 import type { Progress, ProgressFact, Redelivery } from './groupProgress.ts';
-import { findOutageRepeat, findTimeoutRepeat, listUnreceived } from './listRedeliveries.ts';
+import {
+  findLatestPassedOver,
+  findOutageRepeat,
+  findTimeoutRepeat,
+  listUnreceived,
+  wasSkipped,
+} from './listRedeliveries.ts';
 import type { Measurement, PartitionView } from './measurePartition.ts';
 import { minLoopRestarts, minOvertakes, type Wait } from './partitionHistory.ts';
 
@@ -50,6 +56,9 @@ export function judgePartition(view: PartitionView, measurement: Measurement): V
   const passed = findPassedRepeat(view, measurement);
   if (passed !== undefined)
     return { status, isFine: false, fact: { type: 'redeliveredAndCommitted', ...passed } };
+  const passedOver = findLatestPassedOver(view.readers);
+  if (passedOver !== undefined && source.now - passedOver.at <= lossNoteMs)
+    return { status, isFine: false, fact: { type: 'passedOver', ...passedOver } };
   if (skipFact !== undefined && source.now - skipFact.at <= lossNoteMs)
     return { status, isFine: false, fact: skipFact };
   if (group.members.length === 0 && history.commits.hasSeveralCommitters(source.now))
@@ -67,6 +76,7 @@ function judgeBacklog(view: PartitionView, measurement: Measurement): Verdict {
     return { status, isFine: false, fact: { type: 'lagGrowing', at: growingSince } };
   if (isQueued(view) || view.source.now - advancedAt <= getAllowedDelayMs(view))
     return { status, isFine: true, fact: findHarmlessFact(view, measurement) };
+  if (view.group.kind === 'share') return { status, isFine: false, fact: { type: 'unknownActivity' } };
   return {
     status,
     isFine: false,
@@ -99,10 +109,10 @@ function findPassedRepeat(view: PartitionView, { redeliveries }: Measurement): R
 }
 
 function isRecentlyPassed(
-  { source, history }: PartitionView,
+  { source, history, readers }: PartitionView,
   repeat: Redelivery | undefined,
 ): repeat is Redelivery {
-  if (repeat === undefined) return false;
+  if (repeat === undefined || wasSkipped(readers, repeat.offset)) return false;
   return repeat.offset < (history.committed ?? 0) && source.now - repeat.at <= lossNoteMs;
 }
 

@@ -69,8 +69,8 @@ function judgeWait(evidence: PendingEvidence): PendingOutcome {
   }
   if (pending.every(isBeforeStart)) return { state: 'missed', fact: progress?.fact };
   // The other facts of the group are about other partitions, or about messages that it has passed.
-  const isRelevant =
-    progress === undefined ? fact?.type === 'noPartitions' : fact?.type !== 'redeliveredAndCommitted';
+  const isPassed = fact?.type === 'redeliveredAndCommitted' || fact?.type === 'passedOver';
+  const isRelevant = progress === undefined ? fact?.type === 'noPartitions' : !isPassed;
   return { state: 'waiting', fact: isRelevant ? fact : undefined };
 }
 

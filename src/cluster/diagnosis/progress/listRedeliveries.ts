@@ -1,6 +1,7 @@
 /** Reads the repeats and delivery times of a group's readers from the history. */
 
 import { type DeliveryLog, minRetryAttempts, type Repeat } from '../history/deliveryLog.ts';
+import type { TimedOffset } from '../history/findPassedOver.ts';
 import type { OffsetSpan } from '../history/messageHistory.ts';
 import type { Reader } from '../history/reader.ts';
 import { clipSpans, findSpan, listGaps, mergeSpans } from '../history/spans.ts';
@@ -28,6 +29,7 @@ export function listRedeliveries(
   return [...offsets]
     .map((offset) => countDeliveries(listLogs(readers), offset, rewoundAt))
     .filter(({ count, reason }) => count >= minRetryAttempts && reason !== 'backoff')
+    .filter(({ offset }) => !wasSkipped(readers, offset))
     .sort((a, b) => a.at - b.at)
     .slice(-maxRedeliveries);
 }
@@ -63,6 +65,18 @@ export function findOutageRepeat(readers: readonly Reader[]): Redelivery | undef
     ({ wasInterrupted, failedBroker }) => wasInterrupted && failedBroker !== undefined,
   );
   return repeat && { ...toRedelivery(repeat), count: repeat.count, failedBroker: repeat.failedBroker };
+}
+
+/** Returns true if an offset reset has passed the message, instead of the consumer's commit. */
+export function wasSkipped(readers: readonly Reader[], offset: number): boolean {
+  return listLogs(readers).some(({ skips, committed = 0 }) => offset < committed && findSpan(skips, offset));
+}
+
+/** Returns the latest overdue message that only a later one's commit has passed, and that commit's time. */
+export function findLatestPassedOver(readers: readonly Reader[]): TimedOffset | undefined {
+  return listLogs(readers).flatMap(({ passedOver, commits }) =>
+    passedOver.slice(-1).map(({ start }) => ({ offset: start, at: findSpan(commits, start)?.at ?? 0 })),
+  )[0];
 }
 
 /** Returns the parts of a range for which the history has no delivery to these readers' group. */

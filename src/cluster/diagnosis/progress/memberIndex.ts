@@ -179,10 +179,17 @@ export class MemberIndex {
     return this.#byMemberId.get(memberId)?.connection?.closure?.isClosedByBroker === true;
   }
 
-  /** Returns the time of the member's last request if it has disconnected and stayed silent since. */
+  /** Returns the time of the member's last request if it has exited, or is disconnected and silent. */
   findStopTime(memberId: string, now: number): number | undefined {
     if (this.awaitsReconnect(memberId)) return undefined;
-    return this.hadStopped(memberId, now) ? this.#byMemberId.get(memberId)?.activeAt : undefined;
+    const hasStopped = this.hadStopped(memberId, now) || this.findExitDelayMs(memberId) !== undefined;
+    return hasStopped ? this.#byMemberId.get(memberId)?.activeAt : undefined;
+  }
+
+  /** Returns the time from the member's last request to the exit of its process, if that is known. */
+  findExitDelayMs(memberId: string): number | undefined {
+    const { connection, activeAt = 0 } = this.#byMemberId.get(memberId) ?? {};
+    return connection?.exitedAt && connection.exitedAt - activeAt;
   }
 
   /** Returns the evictions of connected consumers, unless the next one is overdue. */

@@ -28,7 +28,7 @@ export function needsAttention(
   if (isAbruptDeparture(fact) || findIdleReason(fact) === 'silent') return true;
   if (fact?.type === 'noLeader' || fact?.type === 'lagGrowing' || fact?.type === 'rejoinedAfterPause')
     return true;
-  if (isUnintendedSkip(fact)) return true;
+  if (isUnintendedSkip(fact) || fact?.type === 'passedOver') return true;
   if (status === 'stopped') return fact?.type === 'disconnected' && !fact.isOrderly;
   if (status === 'unassigned') return waiting !== 0 || fact?.type === 'noPartitions';
   if (status === 'reading' || status === 'caught-up') return fact?.type.startsWith('redelivered') === true;
@@ -48,7 +48,8 @@ export function findNotableMessage(
   if (isUnintendedSkip(progress.fact)) return undefined;
   for (const { topic, partition, isFine, fact, next } of progress.partitions.toSorted(compareProgress)) {
     if (fact?.type === 'slowOrBlocked' || fact?.type === 'lagGrowing') continue;
-    const offset = fact?.type === 'redeliveredAndCommitted' ? fact.offset : next;
+    const isCommitted = fact?.type === 'redeliveredAndCommitted' || fact?.type === 'passedOver';
+    const offset = isCommitted ? fact.offset : next;
     if (!isFine && !isUnsubscribed({ fact }) && offset !== undefined) return { topic, partition, offset };
   }
   return undefined;

@@ -143,4 +143,5 @@ const groupFactTypes: ReadonlySet<ProgressFact['type']> = new Set([
   'publishing',
   'lagGrowing',
   'sharedClientId',
+  'unknownActivity',
 ]);

@@ -6,6 +6,7 @@ import type { Measurement, PartitionView } from './measurePartition.ts';
 /** The warnings that a consumer can have while it advances. */
 const advancingFactTypes: ReadonlySet<ProgressFact['type'] | undefined> = new Set([
   'lagGrowing',
+  'passedOver',
   'redeliveredAndCommitted',
   'rejoinedAfterPause',
   'skippedAhead',

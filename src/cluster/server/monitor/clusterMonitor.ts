@@ -27,6 +27,7 @@ import type {
   RequestSent,
   RequestUnsupported,
 } from '../../diagnosis/events.ts';
+import type { FailureOverview } from '../../diagnosis/history/deadLetterLinks.ts';
 import type {
   MessageHistory,
   MessagePublisher,
@@ -119,9 +120,6 @@ export class ClusterMonitor {
 
   constructor(host: MonitorHost) {
     this.#host = host;
-    this.#deadLetters = new DeadLetterIndex(host.inspector, (message, at) =>
-      this.groups.deliveries.wasProcessing(message, (time) => this.groups.clock.convert(time) - at),
-    );
     this.#connect = new ConnectMonitor({
       inspector: host.inspector,
       publishers: this.#publishers,
@@ -136,6 +134,7 @@ export class ClusterMonitor {
       now: () => host.now(),
       getFamily: (clientId) => this.#getFamily(clientId),
     });
+    this.#deadLetters = new DeadLetterIndex(host.inspector, this.groups);
     this.changes = new ChangeTracker(host, this.groups);
     this.restart();
   }
@@ -185,6 +184,10 @@ export class ClusterMonitor {
 
   listExceptions(topics: readonly string[]): readonly PartitionExceptions[] {
     return listExceptions(this.#readHistorySource(), topics, this.#deadLetters.read());
+  }
+
+  readFailures(): FailureOverview {
+    return this.#deadLetters.read().describeFailures();
   }
 
   /** Discards what the rules have observed, because the messages or the clock have changed. */
@@ -247,6 +250,7 @@ export class ClusterMonitor {
     const client = batch.connection && this.#clients.get(batch.connection);
     this.#publishers.add(batch, client?.connectionId);
     this.groups.deliveries.addAppend(batch);
+    if (client?.family !== 'eddy') this.#deadLetters.addAppend(batch);
     this.#connect.onBatchAppended(batch.topic);
   }
 

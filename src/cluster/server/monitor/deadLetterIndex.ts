@@ -3,44 +3,35 @@
  * so producing costs nothing extra, and the links survive a restart of the cluster.
  */
 
+import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import { addTo } from '../../../base/collections/multimap.ts';
 import { partitionPoint } from '../../../base/collections/partitionPoint.ts';
 import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { codecs } from '../../../formats/compression/codecs.ts';
-import { hasRetryHeaders } from '../../../formats/messages/deadLetters/deadLetter.ts';
-import { withEnvelopeHeaders } from '../../../formats/messages/deadLetters/failureEnvelope.ts';
-import {
-  type FailureOrigin,
-  readFailedGroup,
-  readFailureOrigin,
-  readFailureReason,
-} from '../../../formats/messages/deadLetters/readFailure.ts';
+import type { FailureOrigin } from '../../../formats/messages/deadLetters/readFailure.ts';
 import { isDeadLetterName, isRetryName } from '../../../formats/naming/derivedTopics.ts';
 import { RecordError, readBaseOffset, readBaseTimestamp } from '../../../formats/protocol/recordBatch.ts';
-import { type DecodedRecord, decodeRecords } from '../../../formats/protocol/records.ts';
+import { decodeRecords } from '../../../formats/protocol/records.ts';
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
+import type { AppendedBatch } from '../../broker/clusterObserver.ts';
 import type { Log } from '../../broker/log/log.ts';
 import type { LogSegment } from '../../broker/log/segment.ts';
 import type { Partition } from '../../broker/replica/partition.ts';
 import { formatPartition } from '../../diagnosis/clusterState.ts';
 import {
-  type DeadLetterLink,
   type DeadLetterLinks,
+  type FailureOverview,
   maxLinksPerMessage,
 } from '../../diagnosis/history/deadLetterLinks.ts';
 import type { MessagePosition } from '../control.ts';
-import { type Match, OriginalFinder, type ProcessingCheck } from './originalFinder.ts';
+import type { GroupMonitor } from './groupMonitor.ts';
+import { findTopicOwners, OriginalFinder } from './originalFinder.ts';
 import { pairInOrder } from './pairInOrder.ts';
 import { readCommittedRecords, ScanLimitError } from './readCommittedRecords.ts';
 import { ScanBudget } from './scanBudget.ts';
+import { type Letter, toLetter } from './toLetter.ts';
 
-interface Letter {
-  readonly link: DeadLetterLink;
-  readonly timestamp: number;
-  /** Several messages can match equally well. None of them is then linked. */
-  readonly originals: readonly FailureOrigin[];
-  readonly isPartial: boolean;
-}
+type GroupHistory = Pick<GroupMonitor, 'deliveries' | 'clock'>;
 
 interface Pair {
   readonly letter: Letter;
@@ -56,6 +47,8 @@ interface Scan {
   until: number;
   /** The messages below this offset may have links that are not in `letters`. */
   completeFrom: number;
+  /** The newest message that matches no original. */
+  unmatched?: MessagePosition;
 }
 
 /** Valid until compaction replaces the original's segment, or the log is truncated or repaired. */
@@ -72,6 +65,7 @@ export interface DeadLetterView {
   findLinks(position: MessagePosition): DeadLetterLinks;
   /** Returns the offsets of the messages that have a copy, in ascending order. */
   listOriginals(partition: TopicPartition): readonly number[];
+  describeFailures(): FailureOverview;
 }
 
 export const maxDeadLetters = 5_000;
@@ -86,18 +80,29 @@ const maxClockSkewMs = 1_000;
 
 export class DeadLetterIndex {
   readonly #inspector: ClusterInspector;
-  readonly #wasProcessing: ProcessingCheck;
+  readonly #groups: GroupHistory;
   /** The originals whose position has a later message, in a recreated topic. Finding one needs decoding. */
   readonly #replaced = new WeakSet<FailureOrigin>();
   readonly #checks = new WeakMap<FailureOrigin, OriginalCheck>();
+  /** The wall times of the newest copies, by position. A producer can set any timestamp. */
+  readonly #appendTimes = new BoundedMap<string, number>(maxDeadLetters);
+  /** The copies that the current request has found. */
+  #newCopies: MessagePosition[] = [];
   #budget = new ScanBudget();
   #hasUncheckedOriginal = false;
   #scans = new Map<string, Scan>();
   #remainingBytes = 0;
 
-  constructor(inspector: ClusterInspector, wasProcessing: ProcessingCheck) {
+  constructor(inspector: ClusterInspector, groups: GroupHistory) {
     this.#inspector = inspector;
-    this.#wasProcessing = wasProcessing;
+    this.#groups = groups;
+  }
+
+  /** Call it for each batch of an application. */
+  addAppend({ topic, partition, firstOffset, lastOffset }: AppendedBatch): void {
+    if (!isFailureName(topic)) return;
+    for (let offset = Math.max(firstOffset, lastOffset - maxDeadLetters); offset <= lastOffset; offset++)
+      this.#appendTimes.set(formatPosition({ topic, partition, offset }), Date.now());
   }
 
   read(): DeadLetterView {
@@ -118,6 +123,9 @@ export class DeadLetterIndex {
         addTo(byOffset, original.offset, { letter, original });
       }
     }
+    this.#reportNewCopies(byPosition, (original) =>
+      copies.get(formatPartition(original))?.get(original.offset),
+    );
     const hasOriginal = (pair: Pair): boolean => this.#isOriginalDeleted(pair) === false;
     const isLinked = (pair: Pair): boolean => pair.letter.originals.length === 1 && hasOriginal(pair);
     const isPossible = (pair: Pair): boolean => pair.letter.originals.length > 1 && hasOriginal(pair);
@@ -145,7 +153,56 @@ export class DeadLetterIndex {
           .filter(([, pairs]) => pairs.some(isLinked))
           .map(([offset]) => offset)
           .sort((a, b) => a - b),
+      describeFailures: () => this.#describeFailures(all),
     };
+  }
+
+  /** A copy that follows a retry copy, or another dead letter, also follows the commit of its original. */
+  #reportNewCopies(
+    letters: ReadonlyMap<string, Letter>,
+    findPairs: (original: FailureOrigin) => readonly Pair[] | undefined,
+  ): void {
+    const { deliveries, clock } = this.#groups;
+    const owners = this.#newCopies.length === 0 ? undefined : findTopicOwners(this.#inspector);
+    for (const copy of this.#newCopies.splice(0)) {
+      const at = this.#getAppendTime(copy);
+      const [original, other] = letters.get(formatPosition(copy))?.originals ?? [];
+      const topic = original?.topic ?? owners?.get(copy.topic)?.owner;
+      if (at === 0 || topic === undefined || other !== undefined) continue;
+      const pairs = (original && findPairs(original)) ?? [];
+      if (pairs.every(({ letter }) => this.#getAppendTime(letter.link) >= at))
+        deliveries.addCopy(topic, original, (time) => clock.convert(time) - at);
+    }
+  }
+
+  #describeFailures(letters: readonly Letter[]): FailureOverview {
+    const owners = findTopicOwners(this.#inspector);
+    const withDeadLetters = new Set(
+      letters.filter(({ link }) => link.kind === 'deadLetter').map(({ link }) => link.topic),
+    );
+    const ambiguous = letters.filter(({ originals }) => originals.length > 1).map(({ link }) => link);
+    const unlinked = [...this.#scans.values()]
+      .flatMap(listUnmatched)
+      .concat(ambiguous)
+      .map(({ topic, partition, offset }) => ({ topic, partition, offset }))
+      .map((copy) => ({ ...copy, at: this.#getAppendTime(copy) }))
+      .sort((a, b) => a.at - b.at);
+    const newest = new Map(unlinked.map((copy) => [copy.topic, copy]));
+    const topics = this.#inspector
+      .listTopics()
+      .filter(({ name }) => isFailureName(name) || withDeadLetters.has(name))
+      .map(({ name }) => ({
+        topic: name,
+        owner: owners.get(name)?.owner,
+        hasDeadLetters: withDeadLetters.has(name),
+        unlinked: newest.get(name),
+      }));
+    return { topics, earlyCommitters: [...this.#groups.deliveries.earlyCommitters.keys()] };
+  }
+
+  /** Returns 0 for an old copy, and for one that Eddy has published. */
+  #getAppendTime(copy: MessagePosition): number {
+    return this.#appendTimes.get(formatPosition(copy)) ?? 0;
   }
 
   #linkOriginal(letter: Letter | undefined): DeadLetterLinks {
@@ -163,10 +220,13 @@ export class DeadLetterIndex {
     const previous = this.#scans;
     this.#scans = new Map();
     this.#remainingBytes = maxBytesPerRequest;
-    const finder = new OriginalFinder(this.#inspector, this.#wasProcessing);
+    const { deliveries, clock } = this.#groups;
+    const finder = new OriginalFinder(this.#inspector, (message, at) =>
+      deliveries.wasProcessing(message, (time) => clock.convert(time) - at),
+    );
     let isComplete = true;
     for (const { name: topic, partitionCount } of this.#inspector.listTopics()) {
-      const hasFailureName = isDeadLetterName(topic) || isRetryName(topic);
+      const hasFailureName = isFailureName(topic);
       for (let partition = 0; partition < partitionCount; partition++) {
         const name = formatPartition({ topic, partition });
         const leader = this.#inspector.findLeader({ topic, partition });
@@ -199,7 +259,10 @@ export class DeadLetterIndex {
         this.#remainingBytes -= Math.max(record.storedSize, minBytesPerMessage);
         const letter = toLetter(partition, record, finder);
         if (letter === 'gap' || letter?.isPartial) missedUntil = record.offset + 1;
+        const position = { ...partition, offset: record.offset };
         if (typeof letter === 'object') scan.letters.push(letter);
+        else if (this.#getAppendTime(position) > 0) scan.unmatched = position;
+        this.#newCopies.push(position);
         scan.hasFailures ||= letter !== undefined;
         if (!scan.hasFailures) break;
         if (this.#remainingBytes > 0) continue;
@@ -272,6 +335,16 @@ export class DeadLetterIndex {
   }
 }
 
+/** The oldest letter represents those that a limit has removed before it. */
+function listUnmatched({ unmatched, letters: [oldest], completeFrom }: Scan): readonly MessagePosition[] {
+  const followsGap = oldest !== undefined && completeFrom > 0 && completeFrom <= oldest.link.offset;
+  return [unmatched ?? [], followsGap ? oldest.link : []].flat();
+}
+
+function isFailureName(topic: string): boolean {
+  return isDeadLetterName(topic) || isRetryName(topic);
+}
+
 function formatPosition(position: MessagePosition): string {
   return `${formatPartition(position)} ${position.offset}`;
 }
@@ -305,28 +378,4 @@ function readMinTimestamp(batch: Buffer): number {
     if (!(error instanceof RecordError)) throw error;
   }
   return min;
-}
-
-function toLetter(
-  { topic, partition }: TopicPartition,
-  record: DecodedRecord,
-  finder: OriginalFinder,
-): Letter | 'gap' | undefined {
-  const { offset, timestamp } = record;
-  const headers = isDeadLetterName(topic) ? withEnvelopeHeaders(record) : record.headers;
-  const origin = readFailureOrigin(topic, headers);
-  let match: Match | 'gap' | undefined = origin && { originals: [origin] };
-  if (isDeadLetterName(topic)) match ??= finder.find({ ...record, topic, headers });
-  if (match === undefined || match === 'gap') return match;
-  const { originals, inferredFrom, isPartial = false } = match;
-  const kind = getKind(topic, record);
-  const group = readFailedGroup(headers);
-  const reason = readFailureReason(headers);
-  const link = { topic, partition, offset, kind, group, reason, inferredFrom };
-  return { link, timestamp, originals, isPartial };
-}
-
-function getKind(topic: string, record: DecodedRecord): DeadLetterLink['kind'] {
-  if (isRetryName(topic)) return 'retry';
-  return isDeadLetterName(topic) || !hasRetryHeaders(record) ? 'deadLetter' : 'unknown';
 }

@@ -24,8 +24,8 @@ export interface Match {
   readonly isPartial?: boolean;
 }
 
-/** Returns true if a group had received the message at this time, and had not committed it yet. */
-export type ProcessingCheck = (message: FailureOrigin, at: number) => boolean;
+/** Returns true if a group had received the message at this time, and may not have finished it. */
+type ProcessingCheck = (message: FailureOrigin, at: number) => boolean;
 
 type Letter = Pick<ReceivedRecord, 'topic' | 'key' | 'value' | 'headers' | 'timestamp'>;
 
@@ -72,7 +72,8 @@ export class OriginalFinder {
   find(letter: Letter): Match | 'gap' | undefined {
     // A link would reveal to a client without read permission that two keys or values are equal.
     if (this.#inspector.hasAuthorizer) return undefined;
-    const topic = findDeadLetterOwner(letter, this.#getDerivedTopics())?.topic;
+    this.#derivedTopics ??= findTopicOwners(this.#inspector);
+    const topic = findDeadLetterOwner(letter, this.#derivedTopics)?.topic;
     if (topic === undefined) return undefined;
     if (!this.#candidates.has(topic)) this.#candidates.set(topic, this.#readTopic(topic));
     const candidates = this.#candidates.get(topic);
@@ -121,14 +122,6 @@ export class OriginalFinder {
     return { originals, inferredFrom: 'value' };
   }
 
-  #getDerivedTopics(): ReadonlyMap<string, DerivedTopic> {
-    this.#derivedTopics ??= findDerivedTopics(
-      new Set(this.#inspector.listTopics().map(({ name }) => name)),
-      new Set(this.#inspector.listGroups().map(({ groupId }) => groupId)),
-    );
-    return this.#derivedTopics;
-  }
-
   /** Returns undefined unless it can read every partition, because a match must be the only one. */
   #readTopic(topic: string): Candidates | undefined {
     const candidates: Candidates = {
@@ -171,6 +164,13 @@ export class OriginalFinder {
     }
     return true;
   }
+}
+
+export function findTopicOwners(inspector: ClusterInspector): ReadonlyMap<string, DerivedTopic> {
+  return findDerivedTopics(
+    new Set(inspector.listTopics().map(({ name }) => name)),
+    new Set(inspector.listGroups().map(({ groupId }) => groupId)),
+  );
 }
 
 /** Retains the newest possible originals, so that their send does not look successful. */

@@ -12,7 +12,8 @@ export async function handleClusterRequest(
   request: ClusterRequest,
   timeline?: Timeline,
 ): Promise<ClusterResponse> {
-  const { groups, changes } = server.monitor;
+  const { inspector, monitor } = server;
+  const { groups, changes } = monitor;
   switch (request.type) {
     case 'checkGroup':
       return { type: 'groupChecked', obstacle: groups.findObstacle(request.condition) };
@@ -32,10 +33,7 @@ export async function handleClusterRequest(
       return { type: 'lag', periods };
     }
     case 'readReplicas':
-      return {
-        type: 'replicas',
-        partitions: server.inspector.readReplicas(request.topic, request.partitions),
-      };
+      return { type: 'replicas', partitions: inspector.readReplicas(request.topic, request.partitions) };
     case 'countMessages':
       return {
         type: 'messageCounts',
@@ -44,25 +42,27 @@ export async function handleClusterRequest(
     case 'listOwnRanges':
       return { type: 'ownRanges', ranges: server.ownMessages.listRanges(request.topic) };
     case 'readHistory':
-      return { type: 'history', histories: server.monitor.readHistory(request.partitions) };
+      return { type: 'history', histories: monitor.readHistory(request.partitions) };
+    case 'readFailures':
+      return { type: 'failures', overview: monitor.readFailures() };
     case 'listExceptions':
-      return { type: 'exceptions', partitions: server.monitor.listExceptions(request.topics) };
+      return { type: 'exceptions', partitions: monitor.listExceptions(request.topics) };
     case 'diagnose':
-      return { type: 'diagnosis', report: await groups.withExactCounts(() => server.monitor.diagnose()) };
+      return { type: 'diagnosis', report: await groups.withExactCounts(() => monitor.diagnose()) };
     case 'listClients':
-      return { type: 'clients', list: server.monitor.listClients() };
+      return { type: 'clients', list: monitor.listClients() };
     case 'listPublishers':
       return {
         type: 'topicPublishers',
-        publishers: server.monitor.listPublishers(),
+        publishers: monitor.listPublishers(),
         membershipHash: changes.hashMembership(),
         members: groups.listMemberProcesses(),
-        readers: await groups.withExactCounts(() => server.monitor.readStandaloneReaders().list()),
+        readers: await groups.withExactCounts(() => monitor.readStandaloneReaders().list()),
       };
     case 'findPublishers':
       return {
         type: 'publishers',
-        clientIds: request.positions.map((position) => server.monitor.findPublisher(position)),
+        clientIds: request.positions.map((position) => monitor.findPublisher(position)),
       };
     case 'status': {
       const { nodes, isReady, readyNodeIds, memory, requests, clients, schemaRegistry } = server;

@@ -58,6 +58,7 @@ const fieldsByType: Readonly<Record<ClusterRequest['type'], Readonly<Record<stri
   countMessages: { topics: (value) => value === undefined || topics(value) },
   readHistory: { partitions: (value) => Array.isArray(value) && value.every(partitionSpans) },
   listExceptions: { topics },
+  readFailures: {},
   listOwnRanges: { topic: (value) => typeof value === 'string' },
   advance: { by: (value) => typeof value === 'string' || typeof value === 'number' },
   reset: {},

@@ -25,6 +25,7 @@ const queryTypes: ReadonlySet<string> = new Set([
   'listOwnRanges',
   'readHistory',
   'listExceptions',
+  'readFailures',
 ]);
 
 export function isControlQuery(type: string): boolean {

@@ -17,6 +17,7 @@ import {
 } from '../../../client/diagnosis/latestDeadLetter.ts';
 import { HistoryReader, type HistoryService } from '../../../client/history/historyReader.ts';
 import type { PartitionOffsets } from '../../../client/model.ts';
+import type { FailureOverview } from '../../../cluster/diagnosis/history/deadLetterLinks.ts';
 import type { ClusterSnapshot } from '../../../services/clusters/live/clusterSnapshot.ts';
 import type { FlowDeadLetter } from '../../../services/flow/flowGraph.ts';
 import type { SessionConnection } from '../viewSession.ts';
@@ -54,6 +55,7 @@ export class DeadLetterWatcher {
   readonly #entries = new Map<string, Entry>();
   #isReading = false;
   #lastReadAt = 0;
+  #failures: { readonly key: string; readonly overview: FailureOverview } | undefined;
 
   /** Newest first. */
   get letters(): readonly CountedDeadLetters[] {
@@ -72,9 +74,13 @@ export class DeadLetterWatcher {
     focus: ReadonlySet<string> | undefined,
   ): Promise<boolean> {
     if (this.#isReading) return false;
+    this.#isReading = true;
     const used = offsets.filter(({ topic, low, high }) => high > low && (focus?.has(topic) ?? true));
     const usedNames = new Set(used.map(({ topic }) => topic));
-    const names = new Set(listDeadLetterTopics(cluster.topics, groups).filter((name) => usedNames.has(name)));
+    const failures = await this.#readFailures(service, usedNames);
+    const names = new Set(
+      listDeadLetterTopics(cluster.topics, groups, failures).filter((name) => usedNames.has(name)),
+    );
     const removed = [...this.#entries.keys()].filter((name) => !names.has(name));
     for (const name of removed) this.#entries.delete(name);
     const changed = cluster.topics
@@ -98,7 +104,6 @@ export class DeadLetterWatcher {
     if (due.length > 0) this.#lastReadAt = at;
     for (const { entry } of changed.filter((topic) => !due.includes(topic)))
       if (entry?.letter !== undefined) entry.letter = { ...entry.letter, staleAt: entry.at, isPartial: true };
-    this.#isReading = true;
     for (const { name, ranges, version } of due) {
       const tail = await inBackground(() => readLatestDeadLetter(service, ranges));
       const entry = { version, at, ranges, tail };
@@ -111,6 +116,17 @@ export class DeadLetterWatcher {
     }
     this.#isReading = false;
     return removed.length + changed.length + recounted.length > 0;
+  }
+
+  /** The cluster recognizes a dead-letter topic by its first message. Never rejects. */
+  async #readFailures(service: HistoryService, usedNames: ReadonlySet<string>) {
+    const key = [...usedNames].join();
+    if (this.#failures?.key === key) return this.#failures.overview;
+    const overview = await inBackground(() => new HistoryReader(service).readFailures()).catch(
+      () => undefined,
+    );
+    if (overview !== undefined) this.#failures = { key, overview };
+    return this.#failures?.overview;
   }
 }
 

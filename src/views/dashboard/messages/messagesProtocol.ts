@@ -204,7 +204,7 @@ export interface RecordRow extends RecordPosition {
   /** The values of the custom columns. A missing value is null. */
   readonly cells: readonly (string | null)[];
   /** True if the record was sent back to its original topic since the dashboard was opened. */
-  readonly sentBack: boolean;
+  readonly sentBack: 'sent' | 'possiblySent' | undefined;
   readonly headers: number;
   /** The total size of key, value and headers in bytes. */
   readonly size: number;

@@ -169,6 +169,7 @@ export class MessagesSession implements ViewSession {
 
   async close(): Promise<void> {
     this.#saveSubscription.dispose();
+    this.#deadLetters.dispose();
     this.#trace.cancel();
     this.#search.close();
     this.#actions.cancelExport();
@@ -385,12 +386,12 @@ export class MessagesSession implements ViewSession {
     const list = this.#list;
     const { visibleStore } = this.#source;
     const { first, count } = this.#window;
-    const isSent = this.#deadLetters.createSentCheck();
+    const findMark = this.#deadLetters.createSentCheck();
     const records = list.rows(first, count);
     const matches = this.#filter.excerpts.list(records);
     if (matches.includes(undefined)) this.#schedulePost();
     const items = records.map((record, index) => ({
-      ...toRecordRow(record, visibleStore.isNew(record), this.#columns.cells(record), isSent(record)),
+      ...toRecordRow(record, visibleStore.isNew(record), this.#columns.cells(record), findMark(record)),
       typeName: this.#typeColumn.getName(record),
       matches: matches[index],
     }));

@@ -51,7 +51,7 @@ export function toRecordRow(
   record: StoredRecord,
   isNew = false,
   cells: readonly (string | null)[] = [],
-  sentBack = false,
+  sentBack?: RecordRow['sentBack'],
 ): RecordRow {
   const { topic, partition, offset, timestamp, headers, size, decoded } = record;
   const { bytes: key } = summarizeSide(record, 'key');

@@ -17,6 +17,7 @@ import type { PublishHistory } from '../publish/publishHistory.ts';
 import type { SessionConnection } from '../viewSession.ts';
 import { createTargetFinder, type TargetFinder } from './createTargetFinder.ts';
 import { type DeadLetterReport, publishDeadLetters } from './publishDeadLetters.ts';
+import type { SentMark } from './sentMarks.ts';
 
 type Service = SessionConnection['service'];
 
@@ -36,11 +37,13 @@ export interface SendBackPlan {
   /** The number of messages that are not sent because their original topic is unknown. */
   readonly unknownOriginCount: number;
   /**
-   * The number of messages that were already sent back. They are skipped, unless all selected messages were
-   * already sent back.
+   * The number of marked messages that are skipped. If all selected messages are marked, the possibly sent
+   * ones are sent again, or else all.
    */
   readonly alreadySentCount: number;
   readonly isResend: boolean;
+  /** True if some selected messages belong to a send whose result is unknown. */
+  readonly hasPossiblySent: boolean;
   /** True if the list contains only part of its topic. */
   readonly isPartial: boolean;
   /** True if some messages have headers that describe the error. */
@@ -80,9 +83,9 @@ export interface DeadLetterSelection {
   /** The name of a dead-letter topic can contain a group's ID. */
   readonly groupIds?: readonly string[];
   /** Returns a function that checks whether a record has been sent back so far. */
-  createSentCheck(): (record: StoredRecord) => boolean;
-  /** Called with each batch that the broker acknowledges, because a reload can end the send. */
-  onSent(records: readonly StoredRecord[]): void;
+  createSentCheck(): (record: StoredRecord) => SentMark | undefined;
+  /** Called before the send and for each acknowledged batch, because a reload can lose the later calls. */
+  mark(records: readonly StoredRecord[], mark: SentMark | undefined): void;
 }
 
 export async function sendBack(
@@ -92,9 +95,10 @@ export async function sendBack(
 ): Promise<void> {
   if (!dialogs.checkWritable(service)) return;
   const { records, isPartial } = selection;
-  const unsent = listUnsent(selection);
+  const unsent = listMarked(selection, undefined);
+  const possiblySent = listMarked(selection, 'possiblySent');
   const isResend = unsent.length === 0;
-  const recordsToSend = byAge(isResend ? records : unsent);
+  const recordsToSend = byAge([unsent, possiblySent].find(({ length }) => length > 0) ?? records);
   const cluster = await service.metadata();
   const topics = cluster.topics.filter(isUserTopic).map(({ name }) => name);
   const findTarget = createTargetFinder(topics, selection.groupIds ?? []);
@@ -113,8 +117,9 @@ export async function sendBack(
     missing: routes.filter((route) => !existingRoutes.includes(route)).map(toRoute),
     completeness: cluster.completeness,
     unknownOriginCount: fallbackTopic === null ? unknownOrigin.length : 0,
-    alreadySentCount: records.length - unsent.length,
+    alreadySentCount: records.length - recordsToSend.length,
     isResend,
+    hasPossiblySent: possiblySent.length > 0,
     isPartial,
     hasErrorHeaders: existingRoutes.some((route) =>
       route.records.some(({ headers }) => listFailureHeaders(headers).length > 0),
@@ -126,7 +131,8 @@ export async function sendBack(
   if (!existingRoutes.every(({ topic }) => partitionCounts.has(topic)))
     return await sendBack(selection, service, dialogs);
   // Another tab or another selection may have sent some of the messages during the prompts.
-  if (listUnsent(selection).length < unsent.length) return await sendBack(selection, service, dialogs);
+  if (listMarked(selection, undefined).length < unsent.length)
+    return await sendBack(selection, service, dialogs);
   const toMessage = (record: StoredRecord): MessageToSend => {
     const message = toRedeliveryMessage(record, confirmation.keepsError);
     const target = findTarget(record);
@@ -137,9 +143,9 @@ export async function sendBack(
   dialogs.showResults(await sendAll(existingRoutes, toMessage, selection, service, dialogs), service.profile);
 }
 
-function listUnsent(selection: DeadLetterSelection): readonly StoredRecord[] {
-  const wasSent = selection.createSentCheck();
-  return selection.records.filter((record) => !wasSent(record));
+function listMarked(selection: DeadLetterSelection, mark: SentMark | undefined): readonly StoredRecord[] {
+  const findMark = selection.createSentCheck();
+  return selection.records.filter((record) => findMark(record) === mark);
 }
 
 interface RouteRecords {
@@ -177,6 +183,9 @@ async function sendAll(
   dialogs: SendBackDialogs,
 ): Promise<readonly SendBackResult[]> {
   const total = routes.reduce((sum, { records }) => sum + records.length, 0);
+  const unsent = new Set(listMarked(selection, undefined));
+  const listUnsent = ({ records }: RouteRecords) => records.filter((record) => unsent.has(record));
+  selection.mark(routes.flatMap(listUnsent), 'possiblySent');
   return await dialogs.withProgress(total, async (signal, onProgress) => {
     const results: SendBackResult[] = [];
     const actionId = randomUUID();
@@ -190,8 +199,10 @@ async function sendAll(
         l10n: dialogs.l10n,
         signal,
         onProgress: (sent) => onProgress(done + sent),
-        onSent: (sent) => selection.onSent(sent),
+        onSent: (sent) => selection.mark(sent, 'sent'),
       });
+      for (const record of acknowledged) unsent.delete(record);
+      if (!failure?.possiblyStored) selection.mark(listUnsent({ topic, records }), undefined);
       dialogs.addToHistory?.(service.profile, { ...result, actionId });
       results.push({ topic, count: records.length, sent: acknowledged.length, failure, warnings });
       done += records.length;

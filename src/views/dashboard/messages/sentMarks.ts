@@ -9,8 +9,16 @@ import type { StoredRecord } from '../../../formats/messages/message.ts';
 
 export type MarkedRecord = Pick<StoredRecord, 'topic' | 'partition' | 'offset' | 'timestamp'>;
 
+/** A message is `possiblySent` from the start of its send until the broker has acknowledged it. */
+export type SentMark = 'sent' | 'possiblySent';
+
 /** After a snapshot is restored, newer messages reuse the offsets. `maxTimestamp` excludes them. */
-const markedSpan = z.object({ start: z.number(), end: z.number(), maxTimestamp: z.number() });
+const markedSpan = z.object({
+  start: z.number(),
+  end: z.number(),
+  maxTimestamp: z.number(),
+  isUncertain: z.optional(z.boolean()),
+});
 /** The spans of each partition. The partition that was marked last is at the end. */
 const storedMarks = z.array(z.tuple([z.string(), z.array(markedSpan)]));
 type Marks = Map<string, z.output<typeof markedSpan>[]>;
@@ -29,17 +37,20 @@ export class SentMarks {
   }
 
   /** Returns a function that checks a record against the marks that are stored now. */
-  createCheck(cluster: ClusterInfo | undefined): (record: MarkedRecord) => boolean {
+  createCheck(cluster: ClusterInfo | undefined): (record: MarkedRecord) => SentMark | undefined {
     const marks = this.#read();
-    if (marks.size === 0 || cluster === undefined) return () => false;
+    if (marks.size === 0 || cluster === undefined) return () => undefined;
     const toKey = createKeyFunction(cluster);
     return (record) => {
       const span = findSpan(marks.get(toKey(record)) ?? [], record.offset);
-      return span !== undefined && record.timestamp <= span.maxTimestamp;
+      if (span === undefined || record.timestamp > span.maxTimestamp) return undefined;
+      return span.isUncertain ? 'possiblySent' : 'sent';
     };
   }
 
-  add(cluster: ClusterInfo, records: readonly MarkedRecord[]): void {
+  /** @param mark undefined removes the marks */
+  set(cluster: ClusterInfo, records: readonly MarkedRecord[], mark: SentMark | undefined): void {
+    const certainty = mark === 'possiblySent' ? { isUncertain: true } : {};
     const marks = structuredClone(this.#read());
     const toKey = createKeyFunction(cluster);
     const byPartition = groupBy(records, toKey);
@@ -47,7 +58,7 @@ export class SentMarks {
       const spans = marks.get(key) ?? [];
       const maxTimestamp = sent.reduce((max, { timestamp }) => Math.max(max, timestamp), 0);
       for (const span of mergeSpans(sent.map(({ offset }) => ({ start: offset, end: offset + 1 }))))
-        replaceSpan(spans, span, { ...span, maxTimestamp });
+        replaceSpan(spans, span, mark && { ...span, maxTimestamp, ...certainty });
       marks.delete(key);
       marks.set(key, spans);
     }

@@ -157,12 +157,12 @@ export class SendFollower implements Disposable {
     });
   }
 
-  async #follow({ id, topic, partitions }: PublishResult, at: number): Promise<void> {
+  async #follow({ id, topic, partitions, at: startedAt }: PublishResult, at: number): Promise<void> {
     if (this.#service === undefined) return;
     const { live, clusters } = this.#deps;
     this.#tracker ??= this.#createTracker(this.#service);
     const tracker = this.#tracker;
-    tracker.add(id, { topic, partitions, at });
+    tracker.add(id, { topic, partitions, startedAt, at });
     this.#topics.set(id, { name: topic, id: undefined });
     this.#lastSend = { id, at };
     if (this.#watch === undefined) {

@@ -72,6 +72,8 @@ const draft = z
     original: z.optional(
       z.object({ topic: resourceName, key, keyFormat: format, partition: integer(0, draftLimits.partition) }),
     ),
+    /** Identifies the dead letter from which the draft was made. */
+    deadLetterId: z.optional(sendId),
     /** The number of records that one click on Publish sends. Templates are expanded for each of them. */
     copies: integer(1, draftLimits.copies),
     /** The IDs that a suggestion filled in. Only these get new values, while they are unchanged. */

@@ -48,8 +48,9 @@ function createDeadLetter(offset: number): StoredRecord {
 async function sendRecordsBack({ service, signal }: Target, records: readonly StoredRecord[]) {
   const host = new ScriptedHost();
   const markedOffsets: number[] = [];
-  const onSent = (sent: readonly StoredRecord[]) => markedOffsets.push(...sent.map(({ offset }) => offset));
-  await sendBack({ records, isPartial: false, createSentCheck: () => () => false, onSent }, service, {
+  const mark = (sent: readonly StoredRecord[], kind: string | undefined) =>
+    kind === 'sent' && markedOffsets.push(...sent.map(({ offset }) => offset));
+  await sendBack({ records, isPartial: false, createSentCheck: () => () => undefined, mark }, service, {
     ...createSendBackDialogs(host, () => true),
     confirmSendBack: async () => ({ keepsError: false }),
     withProgress: (_count, work) => work(signal, () => {}),

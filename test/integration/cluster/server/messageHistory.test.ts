@@ -174,7 +174,12 @@ describe('the history of messages', () => {
       ...server.monitor.groups.readHistorySource(),
       stuck: [{ ...orders, groupId: 'billing', offset: 1 }],
     };
-    const deadLetters = { hasGap: false, findLinks: () => ({}), listOriginals: () => [] };
+    const deadLetters = {
+      hasGap: false,
+      findLinks: () => ({}),
+      listOriginals: () => [],
+      describeFailures: () => assert.fail(),
+    };
     const histories = readHistory(source, [{ ...orders, spans }], deadLetters, {
       findPublisher: () => ({ publisher: undefined }),
       listReaders: () => [],

@@ -102,6 +102,15 @@ export class ConsumerScenario {
     return this;
   }
 
+  /** Kills a process that the cluster has identified. */
+  exit(): this {
+    const process = { id: 1, pid: 7 };
+    this.#observe({ type: 'processFound', client: this.#identity.client, process });
+    this.kill();
+    this.#observe({ type: 'processExited', process });
+    return this;
+  }
+
   /** Closes only the coordinator connection, as Java does when it resumes after its session timeout. */
   closeCoordinatorConnection(): this {
     const client = fakeClient(this.clientId, this.#family, 1_000);

@@ -306,6 +306,15 @@ describe('the progress of a group after a repeat', () => {
     assert.deepEqual([describeGroup(scenario), scenario.summarize(1)], ['caught up', 'committed 3 backoff']);
   });
 
+  it('does not report a message that the user has skipped as committed after retries', () => {
+    const scenario = new HistoryScenario();
+    const consumer = scenario.start();
+    repeat(5, () => consumer.fetch(0, 1));
+    consumer.remove('left').commitAsNonMember(1).join().prefetch(1);
+    assert.equal(describeGroup(scenario), 'caught up');
+    assert.match(scenario.summarize(1), /^skipped 5/);
+  });
+
   it('names the other dropped messages of the group', () => {
     const scenario = new HistoryScenario();
     scenario.cluster.append({ topic: 'orders', partition: 0 }, {});

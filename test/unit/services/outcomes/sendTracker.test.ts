@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { englishFormatter } from '../../../../src/base/formattingLocalizer.ts';
+import type { FailureOverview } from '../../../../src/cluster/diagnosis/history/deadLetterLinks.ts';
 import type {
   GroupDelivery,
   MessageHistory,
@@ -11,7 +12,7 @@ import { summarizeSend } from '../../../../src/views/dashboard/progress/summariz
 import { FakeGroupService, topic } from '../../client/groups/fakeGroupService.ts';
 import { withProgress } from '../../views/dashboard/withProgress.ts';
 
-const messages = { topic, partitions: [{ partition: 0, first: 2, last: 2 }], at: 0 };
+const messages = { topic, partitions: [{ partition: 0, first: 2, last: 2 }], startedAt: 0, at: 0 };
 const committed: GroupDelivery = { group: 'stock', state: 'committed', count: 1, isExceptional: false };
 const retried: GroupDelivery = {
   ...committed,
@@ -27,7 +28,10 @@ let isHistoryDown: boolean;
 /** The histories that differ from an ordinary commit, by offset. Undefined for another Kafka. */
 let recorded: Map<number, Partial<MessageHistory>> | undefined;
 
-const history: HistorySource = {
+let failures: FailureOverview;
+
+const history: HistorySource & { readFailures(): Promise<FailureOverview> } = {
+  readFailures: async () => failures,
   async listExceptions() {
     if (isHistoryDown) throw new Error('timed out');
     if (recorded === undefined) return undefined;
@@ -60,6 +64,7 @@ let locations: readonly (typeof forgetfulListener)[];
 function createTracker(): void {
   recorded = undefined;
   isHistoryDown = false;
+  failures = { topics: [], earlyCommitters: [] };
   locations = [];
   service = new FakeGroupService();
   now = 0;
@@ -445,4 +450,66 @@ describe('A send to a topic with stopped groups', () => {
     assert.equal((await progressAt(1))[0], 'waiting');
     assert.deepEqual(listStopped(), []);
   });
+});
+
+describe('A copy without a known original', () => {
+  beforeEach(createTracker);
+
+  /** Returns the offset of the copy that makes the outcome unknown. */
+  async function findDoubtAt(timeMs: number, at: number, owner?: string): Promise<number | undefined> {
+    const unlinked = { topic: 'dlq', partition: 0, offset: at, at };
+    failures = { ...failures, topics: [{ topic: 'dlq', owner, hasDeadLetters: false, unlinked }] };
+    await progressAt(timeMs);
+    return tracker.progress[0]?.deadLetter?.offset;
+  }
+
+  it('counts if it follows the start of the send, and its topic is not named after another one', async () => {
+    assert.equal(await findDoubtAt(10, -1), undefined);
+    assert.equal(await findDoubtAt(10, 5, 'refunds'), undefined);
+    assert.deepEqual(tracker.progress[0]?.failureTopics, []);
+    assert.equal(await findDoubtAt(10, 0, topic), 0);
+    assert.equal(await findDoubtAt(10, 6), 6);
+  });
+
+  it('counts until shortly after the commit, and is not hidden by a later one', async () => {
+    service.committed = 3;
+    await progressAt(1_000);
+    assert.equal(await findDoubtAt(9_000, 1_501), undefined);
+    assert.equal(await findDoubtAt(9_000, 1_500), 1_500);
+    assert.equal(await findDoubtAt(9_000, 8_000), 1_500);
+  });
+
+  it('counts if a group has appeared and committed between two updates', async () => {
+    await tracker.update([]);
+    service.committed = 3;
+    await findDoubtAt(5_000, 4_900);
+    assert.equal(await findDoubtAt(5_100, 4_900), 4_900);
+  });
+
+  it('counts until the next commit of a group that commits before its handler ends', async () => {
+    failures = { ...failures, earlyCommitters: [service.group.groupId] };
+    service.committed = 3;
+    await progressAt(1_000);
+    assert.equal(tracker.progress[0]?.groups[0]?.mayBeHandling, true);
+    service.committed = 4;
+    await progressAt(20_000);
+    assert.equal(tracker.progress[0]?.groups[0]?.mayBeHandling, false);
+    assert.equal(await findDoubtAt(30_000, 25_000), undefined);
+    assert.equal(await findDoubtAt(30_000, 19_000), 19_000);
+  });
+});
+
+describe('A group whose process has exited', () => {
+  beforeEach(createTracker);
+
+  for (const [exitDelayMs, runningCount] of [
+    [999, 0],
+    [1_000, 1],
+  ] as const)
+    it(`${runningCount ? 'counts if that was after' : 'does not count if that was before'} the send`, async () => {
+      await progressAt(10);
+      const fact = { type: 'disconnected', at: -1_000, exitDelayMs } as const;
+      await progressAt(20, { status: 'stopped', fact });
+      assert.equal(tracker.progress[0]?.groups.length, runningCount);
+    });
 });

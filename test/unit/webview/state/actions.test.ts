@@ -996,7 +996,7 @@ describe('dashboard actions', () => {
       cells: [],
       headers: 0,
       size: 1,
-      sentBack: false,
+      sentBack: undefined,
       uncommitted: null,
     });
 

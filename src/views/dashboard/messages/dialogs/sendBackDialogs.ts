@@ -52,15 +52,12 @@ async function confirmSendBack(
   plan: SendBackPlan,
 ): Promise<{ readonly keepsError: boolean } | undefined> {
   const { l10n } = host;
-  const { cluster, routes, isResend, hasErrorHeaders } = plan;
+  const { routes, hasErrorHeaders } = plan;
   const skipReasons = describeSkipped(plan, l10n);
   if (routes.length === 0) {
     void host.notify('warning', [l10n.t('Nothing was sent.'), ...skipReasons].join(' '));
     return undefined;
   }
-  const question = isResend
-    ? l10n.t('Already sent back. Send again on {0}?', cluster)
-    : l10n.t('Send messages back to their original topics on {0}?', cluster);
   const routeTexts = routes.map((route) => routeText(route, l10n));
   const detail = [
     formatLimitedList(routeTexts, l10n, { separator: '\n', maxItems: 20 }),
@@ -71,21 +68,39 @@ async function confirmSendBack(
   const sendLabel = l10n.t('Send Back');
   const keepHeadersLabel = l10n.t('Send Back, Keep Error Headers');
   const actions = hasErrorHeaders ? [sendLabel, keepHeadersLabel] : [sendLabel];
-  const choice = await host.confirm({ severity: 'info', message: question, detail, actions });
+  const choice = await host.confirm({
+    severity: 'info',
+    message: describeQuestion(plan, l10n),
+    detail,
+    actions,
+  });
   return choice === undefined ? undefined : { keepsError: choice === keepHeadersLabel };
+}
+
+function describeQuestion(
+  { cluster, isResend, hasPossiblySent }: SendBackPlan,
+  l10n: FormattingLocalizer,
+): string {
+  if (!isResend) return l10n.t('Send messages back to their original topics on {0}?', cluster);
+  if (hasPossiblySent)
+    return l10n.t('These messages may have been sent back already. Send again on {0}?', cluster);
+  return l10n.t('Already sent back. Send again on {0}?', cluster);
 }
 
 /** Returns one sentence for each reason why messages are skipped. */
 function describeSkipped(plan: SendBackPlan, l10n: FormattingLocalizer): readonly string[] {
-  const { missing, unknownOriginCount, alreadySentCount, isResend } = plan;
+  const { missing, unknownOriginCount, alreadySentCount, isResend, hasPossiblySent } = plan;
+  const count = l10n.count(alreadySentCount);
+  const sentReason =
+    hasPossiblySent && !isResend
+      ? l10n.t('Skipped: {0}. Possibly sent back already.', count)
+      : l10n.t('Skipped: {0}. Already sent back.', count);
   return [
     ...(missing.length > 0 ? [describeMissingTopics(plan, l10n)] : []),
     ...(unknownOriginCount > 0
       ? [l10n.t('Skipped: {0}. No header names the original topic.', l10n.count(unknownOriginCount))]
       : []),
-    ...(alreadySentCount > 0 && !isResend
-      ? [l10n.t('Skipped: {0}. Already sent back.', l10n.count(alreadySentCount))]
-      : []),
+    ...(alreadySentCount > 0 ? [sentReason] : []),
   ];
 }
 

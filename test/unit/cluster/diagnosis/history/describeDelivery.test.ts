@@ -38,7 +38,7 @@ const cases: readonly (readonly [Partial<GroupDelivery>, RegExp])[] = [
   [{ count: 2, repeat: { reason: 'restart', at: 2, failedBroker: 3 } }, /^received 2 times: .*broker 3\.$/],
   [{ count: 2, repeat: { reason: 'seek', at: 2, failedBroker: 3 } }, /broker 3\.$/],
   [{ ...repeated('seek', 3), state: 'committed' }, /^committed after 3 deliveries:/],
-  [{ state: 'committed', wasPassedOver: true }, /^committed: That commit was for a later message\.$/],
+  [{ state: 'committed', wasPassedOver: true }, /^committed only with a later message: $/],
   [{ state: 'skipped' }, /^skipped by an offset reset/],
   [repeated('pollTimeout'), /exceeded max\.poll\.interval\.ms/],
   [repeated('restart'), /^received: .*after a consumer restart/],

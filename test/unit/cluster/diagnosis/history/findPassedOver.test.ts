@@ -5,7 +5,7 @@ import { findPassedOver } from '../../../../../src/cluster/diagnosis/history/fin
 import type { OffsetSpan } from '../../../../../src/cluster/diagnosis/history/messageHistory.ts';
 
 describe('an overdue message of a client that fetches during its handler', () => {
-  it('is passed over if the commit promptly follows a single later message', () => {
+  it('is passed over if the commit follows a later message', () => {
     assert.deepEqual(commitAfterReceipts([0, 20]), { start: 0, end: 1 });
   });
 
@@ -19,18 +19,13 @@ describe('an overdue message of a client that fetches during its handler', () =>
     );
   });
 
-  it('is not passed over if the commit follows more than 2 s later', () => {
-    assert.deepEqual(commitAfterReceipts([0, 18.5]), { start: 0, end: 1 });
-    assert.equal(commitAfterReceipts([0, 18.4]), undefined);
-  });
-
   it('is not passed over if it was received again after it became overdue', () => {
     assert.deepEqual(commitAfterReceipts([0, 20], 14_999), { start: 0, end: 1 });
     assert.equal(commitAfterReceipts([0, 20], 15_000), undefined);
   });
 
-  it('is not passed over under steady traffic, where every commit follows a message', () => {
-    assert.equal(commitAfterReceipts([0, 4, 8, 12, 16, 20]), undefined);
+  it('is passed over alone under steady traffic, because the next messages can have waited for its handler', () => {
+    assert.deepEqual(commitAfterReceipts([0, 4, 8, 12, 16, 20]), { start: 0, end: 1 });
   });
 });
 

@@ -9,7 +9,10 @@ import { describeOutcome } from '../../../../../src/cluster/diagnosis/history/de
 import { listGroupRecords } from '../../../../../src/cluster/diagnosis/history/groupRecord.ts';
 import { judgeOutcome } from '../../../../../src/cluster/diagnosis/history/judgeOutcome.ts';
 import type { GroupDelivery } from '../../../../../src/cluster/diagnosis/history/messageHistory.ts';
+import { describeStatus } from '../../../../../src/cluster/diagnosis/progress/describeProgress.ts';
+import { findNotableMessage } from '../../../../../src/cluster/diagnosis/progress/needsAttention.ts';
 import { ConsumerScenario, orders } from '../consumerScenario.ts';
+import { readGroups } from '../summarizeGroup.ts';
 
 const letter: DeadLetterLink = {
   topic: 'pots-dlt',
@@ -160,6 +163,11 @@ describe('the outcome of a message with a late commit', () => {
       scenario.run(20);
       scenario.publish(1).fetch(1).commit(2);
       assert.deepEqual(judgeOffsets(scenario, 0, 1), ['passedOver', 'committed']);
+      const readGroup = () => readGroups(scenario.cluster)[0] ?? assert.fail();
+      assert.equal(describeStatus(readGroup(), englishLocalizer), 'committed only with a later message');
+      assert.deepEqual(findNotableMessage(readGroup()), { ...orders, offset: 0 });
+      scenario.run(301);
+      assert.equal(describeStatus(readGroup(), englishLocalizer), 'caught up');
     });
   }
 
@@ -178,11 +186,11 @@ describe('the outcome of a message with a late commit', () => {
     assert.deepEqual(judgeOffsets(scenario, 0, 1), ['committed', 'committed']);
   });
 
-  it('is a plain commit if the client has fetched ahead during a slow handler', () => {
+  it('keeps the warning if the commit follows the next message only after a while', () => {
     const scenario = new ConsumerScenario('librdkafka').start().publish(1).fetch(0, 1);
     scenario.run(20);
     scenario.publish(1).fetch(1).run(10);
-    assert.deepEqual(judgeOffsets(scenario.commit(2), 0, 1), ['committed', 'committed']);
+    assert.deepEqual(judgeOffsets(scenario.commit(2), 0, 1), ['passedOver', 'committed']);
   });
 });
 
@@ -200,6 +208,13 @@ describe('the outcome of an exceptional delivery', () => {
     assert.equal(judgeOutcome({ ...normal, state: 'received' }).state, 'waiting');
     assert.equal(judgeOutcome({ ...normal, repeat: { reason: 'seek', at: 1 } }).state, 'committed');
     assert.equal(judgeOutcome(delivery).state, 'committed');
+  });
+
+  it('has the reason of the first dead letter, unless the group has received the message again', () => {
+    const copies = [{ link: letter }, { link: { ...letter, offset: 1, reason: 'full' } }];
+    assert.equal(judgeOutcome({ ...delivery, copies }).copy?.reason, 'cracked');
+    const repeat = { reason: 'offsetReset', at: 1 } as const;
+    assert.equal(judgeOutcome({ ...delivery, copies, repeat }).copy?.reason, 'full');
   });
 
   it('distinguishes a commit after seeks from one after a restart', () => {

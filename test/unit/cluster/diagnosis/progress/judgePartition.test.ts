@@ -205,9 +205,18 @@ describe('The lag of a partition', () => {
     assert.equal(jump(scenario.commit(6), 20), 'reading ✓ 0');
   });
 
+  it('belongs to a stopped group as soon as the process has exited', () => {
+    const scenario = start(5).commit(0);
+    scenario.run(1);
+    scenario.cluster.now += 700;
+    assert.partialDeepStrictEqual(readGroups(scenario.exit().cluster), [
+      { status: 'stopped', waiting: 5, fact: { type: 'disconnected', exitDelayMs: 1_700 } },
+    ]);
+  });
+
   it('is the reported one for a share group, which never has an overdue commit', () => {
     const scenario = Object.assign(start(5).commit(0), { kind: 'share' });
-    assert.equal(jump(scenario, 60), 'reading 5');
+    assert.match(jump(scenario, 60), /^reading 5 .*cannot see whether the consumers/);
     const { cluster } = scenario;
     cluster.groups = cluster.groups.map((group) => ({
       ...group,

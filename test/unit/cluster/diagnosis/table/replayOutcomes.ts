@@ -39,6 +39,7 @@ export function replayOutcomes(recording: SpringRecording): readonly OutcomeSamp
       const send = {
         topic,
         partitions: [{ partition, first: offset, last: offset }],
+        startedAt: recording.startedAt,
         at: recording.startedAt,
       };
       for (const delivery of history.deliveries) {

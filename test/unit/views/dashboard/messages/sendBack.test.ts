@@ -14,6 +14,8 @@ import type {
   SendBackPlan,
   SendBackResult,
 } from '../../../../../src/views/dashboard/messages/sendBack.ts';
+import { PublishHistory } from '../../../../../src/views/dashboard/publish/publishHistory.ts';
+import type { PublishResult } from '../../../../../src/views/dashboard/publish/publishProtocol.ts';
 import { useFakeClock } from '../../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { ScriptedHost } from '../host/scriptedHost.ts';
@@ -32,6 +34,8 @@ describe('sending dead letters back', () => {
   const clock = useFakeClock();
   let cluster: FakeCluster;
   let session: MessagesSession;
+  let publishHistory: PublishHistory;
+  let onProduce: () => Promise<void>;
   let posted: DashboardUpdate[];
   let sent: RecordToSend[];
   let plans: SendBackPlan[];
@@ -46,8 +50,11 @@ describe('sending dead letters back', () => {
     for (const name of [topic, 'orders', 'payments']) cluster.topics.set(name, [0]);
     [posted, sent, plans, outcomes, rejectedTopic] = [[], [], [], undefined, undefined];
     failingIndex = undefined;
+    publishHistory = new PublishHistory();
+    onProduce = async () => {};
     const { connection } = cluster;
     const produce = async (records: readonly RecordToSend[]) => {
+      await onProduce();
       if (records.some((item) => item.topic === rejectedTopic)) throw new Error('not allowed');
       const results = records.map((record, index) =>
         index === failingIndex
@@ -101,6 +108,7 @@ describe('sending dead letters back', () => {
         showMessageDiff: async () => {},
         chooseExport: async () => undefined,
         sendBackDialogs: dialogs,
+        publishHistory,
         workspaceState: new ScriptedHost().state,
         traceDialogs,
         control: () => undefined,
@@ -131,10 +139,10 @@ describe('sending dead letters back', () => {
     });
 
   /** Returns the offsets of the rows that are marked as sent back. */
-  function markedOffsets(): readonly number[] {
+  function markedOffsets(mark = 'sent'): readonly number[] {
     const update = posted.findLast((message) => message.type === 'recordRows');
     assert.ok(update?.type === 'recordRows');
-    return update.rows.items.filter((row) => row.sentBack).map(({ offset }) => offset);
+    return update.rows.items.filter((row) => row.sentBack === mark).map(({ offset }) => offset);
   }
 
   const arrived = () => sent.map((item) => `${item.topic} ${item.key}`);
@@ -153,6 +161,7 @@ describe('sending dead letters back', () => {
         completeness: 'complete',
         alreadySentCount: 0,
         isResend: false,
+        hasPossiblySent: false,
         isPartial: false,
         hasErrorHeaders: true,
       },
@@ -190,7 +199,7 @@ describe('sending dead letters back', () => {
     assert.deepEqual([plans[1]?.alreadySentCount, plans[1]?.isResend], [1, false]);
     assert.deepEqual(arrived().slice(1), ['payments order-1', 'orders order-2']);
     await sendBack(0);
-    assert.deepEqual([plans[2]?.alreadySentCount, plans[2]?.isResend], [1, true]);
+    assert.deepEqual([plans[2]?.alreadySentCount, plans[2]?.isResend], [0, true]);
     assert.equal(arrived().length, 4);
   });
 
@@ -235,7 +244,7 @@ describe('sending dead letters back', () => {
         ['payments', 1, 1, undefined],
       ],
     );
-    assert.deepEqual(markedOffsets(), [1]);
+    assert.deepEqual([markedOffsets(), markedOffsets('possiblySent')], [[1], []]);
   });
 
   it('marks the acknowledged messages of a batch that partly failed, and does not send them again', async () => {
@@ -248,12 +257,40 @@ describe('sending dead letters back', () => {
         ['payments', 0, 1],
       ],
     );
+    assert.deepEqual([markedOffsets(), markedOffsets('possiblySent')], [[2], [1, 0]]);
     failingIndex = undefined;
     await sendBack();
-    assert.deepEqual(
-      sent.map((message) => message.topic),
-      ['orders', 'orders', 'payments'],
-    );
+    assert.deepEqual(arrived(), ['orders order-2']);
+    const at = (offset: number) => ({ topic, partition: 0, offset });
+    await session.receive({ type: 'sendBack', position: at(0), others: [at(1), at(2)] });
+    assert.deepEqual([plans[2]?.isResend, plans[2]?.hasPossiblySent], [true, true]);
+    assert.deepEqual(arrived().slice(1), ['orders order-0', 'payments order-1']);
+  });
+
+  it('marks all messages as possibly sent before it sends the first one', async () => {
+    let marked: readonly number[] | undefined;
+    onProduce = async () => {
+      await session.receive({ type: 'recordsWindow', first: 0, count: 99 });
+      marked ??= markedOffsets('possiblySent');
+    };
+    await sendBack();
+    assert.deepEqual([marked, markedOffsets('possiblySent')], [[2, 1, 0], []]);
+  });
+
+  it('marks an edited dead letter only when its draft has reached the original topic', async () => {
+    await session.receive({ type: 'resendRecord', position: { topic, partition: 0, offset: 1 } });
+    const draft = posted.find((message) => message.type === 'draft')?.draft ?? assert.fail();
+    const publish = async (changes: Partial<PublishResult>) => {
+      const partitions = [{ partition: 0, first: 0, last: 0, count: 1 }];
+      const result = { id: 'send', topic: 'payments', draft, partitions, ...changes } as PublishResult;
+      publishHistory.add(cluster.connection.service.profile, result);
+      await session.receive({ type: 'recordsWindow', first: 0, count: 100 });
+      return markedOffsets();
+    };
+    assert.deepEqual(await publish({ partitions: [] }), []);
+    assert.deepEqual(await publish({ topic: 'orders' }), []);
+    assert.deepEqual(await publish({ draft: { ...draft, deadLetterId: 'other' } }), []);
+    assert.deepEqual(await publish({}), [1]);
   });
 
   it('sends nothing if the cluster is read-only or the user declines', async () => {

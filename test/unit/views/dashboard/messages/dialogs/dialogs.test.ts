@@ -146,6 +146,7 @@ describe('the dialogs of Send Back', () => {
     completeness: 'complete',
     alreadySentCount: 0,
     isResend: false,
+    hasPossiblySent: false,
     isPartial: false,
     hasErrorHeaders: true,
   };
@@ -161,6 +162,16 @@ describe('the dialogs of Send Back', () => {
     assert.deepEqual(await dialogs(host).confirmSendBack(plan), { keepsError: true });
     assert.match(host.confirmations[0]?.detail ?? '', /^1,200 to orders\n\nSkipped: 2\. Topic payments/);
     assert.equal(await dialogs(host).confirmSendBack(plan), undefined);
+  });
+
+  it('does not call a message sent if the result of its send is unknown', async () => {
+    const host = new ScriptedHost();
+    const uncertain = { ...plan, alreadySentCount: 3, hasPossiblySent: true };
+    await dialogs(host).confirmSendBack(uncertain);
+    await dialogs(host).confirmSendBack({ ...uncertain, isResend: true });
+    assert.match(host.confirmations[0]?.detail ?? '', /Skipped: 3\. Possibly sent back already\./);
+    assert.match(host.confirmations[1]?.message ?? '', /^These messages may have been sent back already/);
+    assert.match(host.confirmations[1]?.detail ?? '', /Skipped: 3\. Already sent back\./);
   });
 
   it('limits the routes and the missing topics, and keeps every reason to skip', async () => {
