@@ -34,11 +34,14 @@ export interface ClusterOptions {
   readonly defaultPartitions?: number;
   /** The replication factor of a topic that does not specify one. Default: the number of brokers, up to 3. */
   readonly defaultReplicationFactor?: number;
-  /** The limit for all messages without `dataDirectory`, in MiB. Default: 1024. */
+  /** The memory for messages, in MiB. What does not fit goes to files. Default: 1024. */
   readonly memoryLimit?: number;
   /** Stores the cluster in this directory, so that it survives a restart. Default: in memory only. */
   readonly dataDirectory?: string;
-  /** The limit for the messages in `dataDirectory`, in MiB. Replicas count once. Default: 10240. */
+  /**
+   * The limit for the messages in files, in MiB. Replicas count once. With 0, a cluster without
+   * `dataDirectory` uses no files. Default: 10240.
+   */
   readonly diskLimit?: number;
   /**
    * Applies the changes of `file` that can delete the messages in `dataDirectory`, such as a lower retention.

@@ -18,13 +18,11 @@ export function parseClusterOptions(options: ClusterOptions, file: ClusterFile =
   checkRange('brokers', brokers, 1, maxBrokers);
   checkRange('defaultPartitions', defaultPartitions, 1);
   checkRange('memoryLimit', memoryLimit, minLimitMebibytes);
-  checkRange('diskLimit', diskLimit, minLimitMebibytes);
+  if (diskLimit !== 0 || dataDirectory !== undefined) checkRange('diskLimit', diskLimit, minLimitMebibytes);
   const brokerCount = brokers ?? file.brokers ?? defaultBrokerCount;
   checkRange('defaultReplicationFactor', defaultReplicationFactor, 1, brokerCount);
   if (dataDirectory === undefined && options.flush !== undefined)
     throw new RangeError('flush requires dataDirectory.');
-  if (dataDirectory === undefined && diskLimit !== undefined)
-    throw new RangeError('diskLimit requires dataDirectory.');
   for (const name of ['schemaRegistry', 'fastRejoin', 'processLookup'] as const) {
     if (options[name] !== undefined && typeof options[name] !== 'boolean')
       throw new RangeError(`${name} must be true or false.`);
@@ -38,11 +36,12 @@ export function parseClusterOptions(options: ClusterOptions, file: ClusterFile =
     defaultPartitions,
     defaultReplicationFactor,
     memoryLimitMebibytes: memoryLimit,
+    diskLimitMebibytes: diskLimit,
     configs: options.configs,
     topics: Object.entries(topics).map(([name, topic]) => ({ ...topic, name })),
     security: toListenerSecurity(options),
     ...(dataDirectory !== undefined && {
-      storage: { directory: dataDirectory, flush, limitMebibytes: diskLimit },
+      storage: { directory: dataDirectory, flush },
     }),
     ...(fastRejoin === undefined ? {} : { fastRejoin }),
     ...(options.processLookup === false && { processLookup: false }),

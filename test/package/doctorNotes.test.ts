@@ -26,15 +26,14 @@ describe('The notes of doctor', () => {
     return stderr + stdout;
   }
 
-  it('need attention only after the cluster has trimmed a topic', async () => {
-    const { client, port } = await startEddy();
+  it('need attention only while the cluster is full', async () => {
+    const { client, port } = await startEddy({ diskLimitMebibytes: 0 });
     assert.doesNotMatch(await runDoctor(port), /attention/);
     const value = Buffer.alloc(900_000);
-    for (let count = 0; count < 80; count++) await client.produce([{ topic: 'orders', value }]);
-    assert.match(
-      await runDoctor(port),
-      /orders, because .* near its memory limit.*attention: storage limits\.\n$/s,
-    );
+    await assert.rejects(async () => {
+      for (let count = 0; count < 80; count++) await client.produce([{ topic: 'orders', value }]);
+    }, /The cluster is full/);
+    assert.match(await runDoctor(port), /largest topic is orders\. .*attention: storage limits\.\n$/s);
   });
 
   it('name a listener that never acknowledges, as Groups does', async () => {

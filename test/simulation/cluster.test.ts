@@ -14,19 +14,20 @@ import {
   runHistories,
   runsExtraSeeds,
 } from './histories.ts';
+import { smallMemoryLimitBytes as memoryLimitBytes } from './simulatedOverflow.ts';
 
 const durationMs = 6_000;
-/**
- * Low enough that records are dropped constantly, but data that cannot be dropped, such as metadata, still
- * fits.
- */
-const memoryLimitBytes = 260_000;
+const retentionBytes = 2_000;
 const fixedHistories = seedsFrom(1).map(createHistory);
 const extraHistories = runsExtraSeeds ? seedsFrom(firstExtraSeed).map(createHistory) : [];
 /** Histories in which nodes lose unsynced data. */
 const powerCutHistories = [12, 14, 16].map(createHistory);
 const extraPowerCutHistories = runsExtraSeeds ? firstWithPowerCuts(firstExtraSeed, 3).map(createHistory) : [];
-const cappedHistories = [41, 46, 58].map((seed) => ({ ...createHistory(seed), memoryLimitBytes }));
+const cappedHistories = [
+  { ...createHistory(47), memoryLimitBytes },
+  { ...createHistory(55), memoryLimitBytes, transactions: true },
+  { ...createHistory(45), memoryLimitBytes, retentionBytes },
+];
 const extraCappedHistories = extraHistories.slice(0, 3).map((history) => ({ ...history, memoryLimitBytes }));
 
 describe('cluster simulation', function () {
@@ -68,7 +69,7 @@ describe('cluster simulation', function () {
       const { failure, result } = outcomes.get(history) ?? {};
       assert.ok(failure === undefined, failure?.stack ?? failure?.message);
       if (cappedHistories.includes(history))
-        assert.ok((result?.droppedBytes ?? 0) > 10_000, 'records were dropped');
+        assert.ok((result?.fileReads ?? 0) > 100, 'records were read from files');
     });
   }
 

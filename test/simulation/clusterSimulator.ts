@@ -35,16 +35,16 @@ import { seededRandom } from './seededRandom.ts';
 import { serializingCarrier } from './serializingCarrier.ts';
 import { SimulatedDisks } from './simulatedDisks.ts';
 import { SimulatedNetwork } from './simulatedNetwork.ts';
+import { SimulatedOverflow } from './simulatedOverflow.ts';
 
 export interface SimulationOptions extends WorkloadExtras {
   readonly seed: number;
   /** The simulated time with faults. The recovery time is additional. */
   readonly durationMs: number;
-  /**
-   * The memory limit for all logs together, or unlimited if omitted. With a limit, segments roll sooner so
-   * that some can be dropped.
-   */
-  readonly memoryLimitBytes?: number;
+  /** If set, the cluster is temporary, and the logs that exceed this limit go to files. */
+  readonly memoryLimitBytes?: number | undefined;
+  /** The default `retention.bytes`, which is checked often. Unlimited if omitted. */
+  readonly retentionBytes?: number | undefined;
   /** If set, the brokers read the batches that exceed this cache from their files. */
   readonly cacheBytes?: number | undefined;
 }
@@ -55,8 +55,6 @@ export interface SimulationResult {
   /** One event per line. */
   readonly trace: readonly string[];
   readonly acknowledgedRecords: number;
-  /** The bytes of records that the memory limit removed. */
-  readonly droppedBytes: number;
   /** The number of partitions with an acknowledged DeleteRecords request. */
   readonly deletions: number;
   /** How often a node lost power. */
@@ -98,6 +96,9 @@ const startMs = 1_700_000_000_000;
 const recoveryTimeoutMs = 60_000;
 /** Longer than any request may wait. */
 const drainMs = 3_000;
+const maxOverflowDelayMs = 20;
+/** Small enough that most reads use the files. */
+const overflowCacheBytes = 20_000;
 
 /** Timeouts are far shorter than in production, so that a simulated minute contains many elections. */
 const configs = {
@@ -158,6 +159,7 @@ class ClusterSimulator {
   readonly #network: SimulatedNetwork;
   readonly #clients: ClientNetwork;
   readonly #disks: SimulatedDisks | undefined;
+  readonly #overflow: SimulatedOverflow | undefined;
   readonly #cluster: Cluster;
   readonly #inspector: ClusterInspector;
   readonly #records: RecordsChecker;
@@ -177,9 +179,10 @@ class ClusterSimulator {
 
   constructor(options: SimulationOptions) {
     this.#options = options;
-    const { seed, memoryLimitBytes } = options;
-    const isCapped = memoryLimitBytes !== undefined;
-    this.#profile = options.transactions ? selectMilderFaultProfile(seed) : selectFaultProfile(seed);
+    const { seed, memoryLimitBytes, retentionBytes } = options;
+    const profile = options.transactions ? selectMilderFaultProfile(seed) : selectFaultProfile(seed);
+    // A temporary cluster does not survive a power cut.
+    this.#profile = memoryLimitBytes === undefined ? profile : { ...profile, powerCuts: false };
     // Each component has its own random stream, so that adding a client does not change the draws of the
     // others.
     const stream = (salt: number): (() => number) => seededRandom(seed * 7919 + salt);
@@ -187,6 +190,7 @@ class ClusterSimulator {
     const hasFiles = this.#profile.powerCuts || options.cacheBytes !== undefined;
     this.#disks = hasFiles ? this.#createDisks(stream(6)) : undefined;
     const disks = this.#disks;
+    if (memoryLimitBytes !== undefined) this.#overflow = this.#createOverflow(memoryLimitBytes, stream(7));
     this.#cluster = new Cluster({
       endpoints: Array.from({ length: this.#profile.nodes }, (_, index) => ({
         host: '127.0.0.1',
@@ -198,7 +202,10 @@ class ClusterSimulator {
         'share.coordinator.state.topic.replication.factor': String(Math.min(3, this.#profile.nodes)),
         'share.coordinator.state.topic.min.isr': String(Math.min(2, this.#profile.nodes)),
         ...(options.fastRejoin ? { 'eddy.fast.rejoin': 'true' } : {}),
-        ...(isCapped ? { 'log.roll.ms': '500' } : {}),
+        ...(retentionBytes !== undefined && {
+          'log.retention.bytes': String(retentionBytes),
+          'log.retention.check.interval.ms': '300',
+        }),
         ...(this.#profile.powerCuts ? { 'min.insync.replicas': '2' } : {}),
       }),
       now: startMs,
@@ -206,7 +213,7 @@ class ClusterSimulator {
       network: this.#network,
       messageSerializer: this.#createCountingCarrier(),
       observer: { groupEvent: (event) => this.#onGroupEvent(event) },
-      ...(isCapped ? { memoryLimitBytes } : {}),
+      ...this.#overflow?.clusterOptions,
       ...(disks === undefined ? {} : { memory: disks.memory, openDisk: (nodeId) => disks.open(nodeId) }),
     });
     this.#clients = new ClientNetwork({ cluster: this.#cluster, timers: this.#timers, random: stream(3) });
@@ -215,7 +222,7 @@ class ClusterSimulator {
     this.#inspector = new ClusterInspector(this.#cluster);
     this.#records = new RecordsChecker(
       this.#inspector,
-      new DeletionTracker(this.#inspector, isCapped),
+      new DeletionTracker(this.#inspector, retentionBytes !== undefined),
       (topic) => this.#workload.minInsyncReplicas(topic),
     );
     this.#offsets = new OffsetsChecker(this.#inspector);
@@ -243,10 +250,9 @@ class ClusterSimulator {
       hash: createHash('sha256').update(this.trace.join('\n')).digest('hex'),
       trace: this.trace,
       acknowledgedRecords: this.#records.acknowledgedRecords,
-      droppedBytes: this.#cluster.memoryLimit.usage.droppedBytes,
       deletions: this.#records.removals.acknowledgedDeletions,
       powerCuts: this.#inspector.powerCuts.count,
-      fileReads: this.#disks?.reads?.readCount ?? 0,
+      fileReads: (this.#overflow ?? this.#disks?.reads)?.readCount ?? 0,
       readRepairs: this.#disks?.reads?.repairCount ?? 0,
       elections: this.#leadership.elections,
       controllers: this.#leadership.controllerEpochs,
@@ -434,6 +440,13 @@ class ClusterSimulator {
         powerCuts.onReopened(nodeId, before, after);
       },
     });
+  }
+
+  #createOverflow(memoryLimitBytes: number, random: () => number): SimulatedOverflow {
+    const schedule = (write: () => void): void => {
+      this.#timers.schedule(this.#timers.now + Math.ceil(random() * maxOverflowDelayMs), write);
+    };
+    return new SimulatedOverflow({ memoryLimitBytes, cacheBytes: overflowCacheBytes, schedule });
   }
 
   #createFaultInjector(random: () => number): FaultInjector {

@@ -7,11 +7,10 @@ import { produceApi } from '../../src/formats/protocol/messages/produce.ts';
 import { isControl } from '../../src/formats/protocol/recordBatch.ts';
 import { decodeRecords, encodeBatch } from '../../src/formats/protocol/records.ts';
 import { zeroUuid } from '../../src/formats/protocol/schema.ts';
+import { mebibyte, startStoredCluster } from '../unit/cluster/broker/limit/limitedCluster.ts';
 import { allBatches } from '../unit/cluster/broker/log/batches.ts';
-import { assertError, startTime, TestCluster } from '../unit/cluster/broker/testCluster.ts';
-import { mebibyte } from './limitedCluster.ts';
+import { assertError, TestCluster } from '../unit/cluster/broker/testCluster.ts';
 import { seededRandom } from './seededRandom.ts';
-import { SimulatedDisks } from './simulatedDisks.ts';
 
 export const limitKinds = ['the memory limit', 'the disk limit', 'low free space'] as const;
 /** About this number of values fills the cluster. */
@@ -31,20 +30,11 @@ export class CompactedTable {
     partitionCount: number,
     configs: Record<string, string> = {},
   ) {
-    const { disk, random } = this;
-    // A large topic can always grow by 32 MiB, so one replica keeps these tests quick.
+    const { disk } = this;
     const isSpaceLow = kind === 'low free space';
-    const nodes = isSpaceLow ? 1 : 3;
-    this.valueBytes = (isSpaceLow ? 33 * mebibyte : disk.limitBytes) / valueCapacity;
+    this.valueBytes = disk.limitBytes / valueCapacity;
     this.#partitionCount = partitionCount;
-    if (isSpaceLow) Object.assign(disk, { limitBytes: 1024 * mebibyte, freeBytes: 8 * mebibyte });
-    const disks = new SimulatedDisks({ nodes, now: () => startTime, random, reopened: () => {} });
-    const onDisk = {
-      memory: disks.memory,
-      openDisk: (nodeId: number) => disks.open(nodeId),
-      diskBudget: Object.assign(disk, { readFreeBytes: () => disk.freeBytes }),
-    };
-    const storage = kind === 'the memory limit' ? { memoryLimitBytes: disk.limitBytes } : onDisk;
+    if (isSpaceLow) Object.assign(disk, { limitBytes: 1024 * mebibyte, freeBytes: 3 * disk.limitBytes });
     const brokerConfigs = {
       'log.cleaner.backoff.ms': '1000',
       // Rare heartbeats make the simulated waits cheap.
@@ -52,9 +42,12 @@ export class CompactedTable {
       'broker.session.timeout.ms': '2000',
       'controller.quorum.fetch.timeout.ms': '2000',
       'replica.lag.time.max.ms': '10000',
-      'log.segment.bytes': String(isSpaceLow ? 16 * mebibyte : mebibyte),
+      'log.segment.bytes': String(mebibyte),
     };
-    this.test = TestCluster.started({ nodes, configs: brokerConfigs, ...storage });
+    this.test =
+      kind === 'the memory limit'
+        ? TestCluster.started({ configs: brokerConfigs, limits: { memoryLimitBytes: disk.limitBytes } })
+        : startStoredCluster(Object.assign(disk, { readFreeBytes: () => disk.freeBytes }), brokerConfigs);
     const assignments = Array.from({ length: partitionCount }, () => this.test.cluster.nodeIds);
     // With this ratio, the regular compaction never starts.
     this.test.createTopic('table', assignments, {

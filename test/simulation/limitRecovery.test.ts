@@ -15,7 +15,7 @@ const recoveryMs = 15_000;
 
 function assertRecovers(table: CompactedTable, waitMs = recoveryMs): void {
   table.test.advance(waitMs);
-  assert.deepEqual(table.test.cluster.memoryLimit.usage.rejectionReasons, []);
+  assert.equal(table.test.cluster.limit.usage.full, undefined);
   assert.equal(table.put(0), undefined);
 }
 
@@ -30,13 +30,15 @@ for (const kind of limitKinds) {
   describe(`a compacted topic at ${kind}`, () => {
     for (const partitionCount of [1, 24, 200]) {
       for (const [distribution, exponent] of Object.entries(keyExponents)) {
-        it(`recovers from a burst, and accepts steady updates: ${partitionCount} partitions, ${distribution} keys`, () => {
+        it(`accepts a burst, and steady updates: ${partitionCount} partitions, ${distribution} keys`, () => {
           const table = new CompactedTable(kind, partitionCount);
           const pickKey = (): number => Math.floor(keyCount * table.random() ** exponent);
           // The current values need less than half of the room.
           const update = (): string | undefined => table.put(pickKey(), table.valueBytes / 2);
           for (let key = 0; key < keyCount; key++) table.put(key, table.valueBytes / 2);
-          assert.match(table.fill(pickKey, table.valueBytes / 2), /Retry after its compaction/);
+          const rejections = Array.from({ length: 3 * valueCapacity }, update).filter(Boolean);
+          // In memory, the copies of replicas that have compacted different ranges can fill the cluster.
+          if (kind !== 'the memory limit') assert.deepEqual(rejections, []);
           assertRecovers(table, 5_000);
           for (let step = 0; step < 1.5 * valueCapacity; step++) {
             assert.equal(update(), undefined, `update ${step}`);
@@ -61,7 +63,7 @@ for (const kind of limitKinds) {
       const table = new CompactedTable(kind, 24, { 'min.compaction.lag.ms': '3600000' });
       assert.match(
         table.fill((step) => step % 24),
-        /lower its min\.compaction\.lag\.ms/,
+        /Lower its min\.compaction\.lag\.ms/,
       );
       const listSizes = (): number[] => table.listLogs().map(({ sizeBytes }) => sizeBytes);
       const sizes = listSizes();
@@ -105,7 +107,7 @@ for (const kind of limitKinds) {
 describe('a cluster that rejects writes', () => {
   it('recovers after a restart with a higher limit', () => {
     const table = new CompactedTable('the disk limit', 24);
-    assert.match(fillWithDistinctKeys(table), /restart the cluster with a higher limit/);
+    assert.match(fillWithDistinctKeys(table), /restart with a higher limit/);
     table.disk.limitBytes *= 2;
     table.restart();
     assertRecovers(table, 0);
@@ -125,7 +127,7 @@ describe('a cluster that rejects writes', () => {
       'retention.ms': '-1',
     });
     const reason = table.fill();
-    assert.match(reason, /delete topics or records/);
+    assert.match(reason, /Delete topics or messages/);
     assert.equal(table.remove(0), reason);
     const topics = [{ name: 'table', partitions: [{ partitionIndex: 0, offset: valueCapacity / 2 }] }];
     table.test.request(1, deleteRecordsApi, { topics, timeoutMs: 1_000 });
@@ -135,11 +137,13 @@ describe('a cluster that rejects writes', () => {
   it('does not copy the records that a stopped broker retains, and recovers when it starts', () => {
     const table = new CompactedTable('the memory limit', 1);
     const { cluster } = table.test;
-    table.fill((step) => (step % 4 === 0 ? 0 : step));
+    for (let step = 0; step < 0.9 * valueCapacity; step++) table.put(step % 4 === 0 ? 0 : step);
     cluster.killNode(3);
-    const { heldBytes } = cluster.memoryLimit.usage;
+    table.test.advance(3_000);
+    table.fill((step) => valueCapacity + step);
+    const { heldBytes } = cluster.limit.usage;
     table.test.advance(recoveryMs);
-    const growthBytes = cluster.memoryLimit.usage.heldBytes - heldBytes;
+    const growthBytes = cluster.limit.usage.heldBytes - heldBytes;
     assert.ok(growthBytes < table.disk.limitBytes / 8, `grew by ${growthBytes} bytes`);
     assert.match(table.put(0) ?? '', /Start the stopped brokers/);
     cluster.startNode(3);
@@ -152,8 +156,7 @@ describe('a cluster that rejects writes', () => {
     table.put(0);
     table.test.cluster.killNode(3);
     table.test.advance(recoveryMs);
-    table.fill(() => 0);
-    assertRecovers(table);
+    for (let step = 0; step < 2 * valueCapacity; step++) assert.equal(table.put(0), undefined);
   });
 
   for (const limit of ['low free space', 'the disk limit'] as const)
@@ -166,7 +169,7 @@ describe('a cluster that rejects writes', () => {
       assert.equal(leader.append(encodeBatch({ records, ...producer }), 'client').error, 0);
       assert.match(
         table.fill(() => 0),
-        /An open transaction in table-0 blocks compaction from offset 1\./,
+        /End its open transaction\./,
       );
       table.test.advance(recoveryMs);
       assert.equal(leader.log.firstDirtyOffset, 0);
@@ -203,6 +206,7 @@ describe('a cluster that rejects writes', () => {
       table.test.advance(durationMs);
       assert.equal(cleaner.lastRound, lastRound);
     };
+    table.disk.limitBytes = table.test.cluster.limit.usage.heldBytes + 1;
     assert.equal(table.send(10_000, [Buffer.alloc(4)]), undefined);
     assertNoRound(5_000);
     table.test.advance(recoveryMs);

@@ -3,13 +3,15 @@
  * failures. `--seed X` replays one history, and `--trace` prints its events. The seed selects the optional
  * clients, unless `--transactions`, `--consumer-group`, `--share-group`, `--streams-group` or `--plain`
  * (none) is given. Every fourth of those seeds uses fast rejoin, and `--fast-rejoin` turns it on for all.
- * `--small-cache` makes the brokers read most batches from their files.
+ * `--small-cache` makes the brokers read most batches from their files. `--overflow` simulates a temporary
+ * cluster that crosses its memory limit.
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { smallCacheBytes } from '../smallCache.ts';
 import { defaultExtras } from './clients/workload.ts';
 import { type History, type HistoryOutcome, runHistories } from './histories.ts';
+import { smallMemoryLimitBytes } from './simulatedOverflow.ts';
 
 const { values } = parseArgs({
   options: {
@@ -24,6 +26,7 @@ const { values } = parseArgs({
     'streams-group': { type: 'boolean', default: false },
     'fast-rejoin': { type: 'boolean', default: false },
     'small-cache': { type: 'boolean', default: false },
+    overflow: { type: 'boolean', default: false },
     plain: { type: 'boolean', default: false },
     trace: { type: 'boolean', default: false },
     verbose: { type: 'boolean', default: false },
@@ -65,6 +68,7 @@ function* histories(): Generator<History> {
       trace,
       ...extras,
       cacheBytes: values['small-cache'] ? smallCacheBytes : undefined,
+      memoryLimitBytes: values.overflow ? smallMemoryLimitBytes : undefined,
       ...(values['fast-rejoin'] && { fastRejoin: true }),
     };
   }
@@ -87,6 +91,7 @@ function reportFailure({ history: { seed }, failure, trace }: HistoryOutcome): v
       'streams-group',
       'fast-rejoin',
       'small-cache',
+      'overflow',
     ] as const
   )
     .filter((flag) => values[flag])

@@ -1,7 +1,6 @@
 /** The Flow view's table of groups. It has one row for each group and topic. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { describeGroupLosses } from '../../src/cluster/diagnosis/describeLimitStatus.ts';
 import { describeNote } from '../../src/cluster/diagnosis/progress/describeProgress.ts';
 import type { FlowReading } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { icon } from '../controls/icons.ts';
@@ -74,15 +73,9 @@ function renderStatus({ reading, topic, service }: GroupRow): TemplateResult {
   const problem = repeatsStatus ? undefined : reading.problem;
   const explanation = repeatsStatus ? reading.problem?.message : undefined;
   const isWarning = reading.needsAttention && problem === undefined;
-  return html`<span role="cell" class="sentence" title=${note || nothing}>${isStale ? icon('history') : nothing}${renderStaleTime(reading.staleAt)}${renderLoss(reading)}${renderProblem(problem)}<span class=${isWarning ? 'warn' : ''} title=${explanation ?? nothing}>${status}</span>${
+  return html`<span role="cell" class="sentence" title=${note || nothing}>${isStale ? icon('history') : nothing}${renderStaleTime(reading.staleAt)}${renderProblem(problem)}<span class=${isWarning ? 'warn' : ''} title=${explanation ?? nothing}>${status}</span>${
     note === '' ? nothing : html` · <span class=${isWorking(reading) ? 'muted' : ''}>${note}</span>`
   }${deadLetters.map((folded) => html` · ${renderFoldedTopic(folded, describeDeadLetters)}`)}</span>`;
-}
-
-function renderLoss({ groupId, topic }: FlowReading): TemplateResult | typeof nothing {
-  const topics = frame.lossyTopics.value.filter(({ name }) => name === topic);
-  const [message] = describeGroupLosses(topics, groupId, l10n);
-  return message === undefined ? nothing : renderProblem({ label: l10n.t('lost messages'), message });
 }
 
 /** Returns true if all dead letters of a topic have a known group, and only other services show them. */

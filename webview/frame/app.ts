@@ -15,7 +15,7 @@ import * as state from '../state/state.ts';
 import type { View } from '../state/view.ts';
 import { describeReadOnly } from '../texts/describeReadOnly.ts';
 import type { Announcer } from './announcer.ts';
-import { renderHeaderNotices } from './headerNotices.ts';
+import { renderFullBanner, renderHeaderNotices } from './headerNotices.ts';
 import { views } from './views.ts';
 
 /** Renders the dashboard, or nothing until the host has sent the translations. */
@@ -27,7 +27,7 @@ export function renderApp(announcer: Announcer): TemplateResult | typeof nothing
   const cluster = state.cluster.value;
   return html`<main class="panel ${state.error.value?.source === 'poll' ? 'old' : ''}">
     <h1 class="vh">${view.label()}</h1>
-    ${renderTabStrip(view, cluster)}${renderExampleStrip(openPicture)}${renderBody(view, cluster)}
+    ${renderTabStrip(view, cluster)}${renderFullBanner()}${renderExampleStrip(openPicture)}${renderBody(view, cluster)}
     ${renderErrorBanner(state.error.value)}
     <div class="status">${renderStatus(view, cluster)}</div>
     <div class="vh" role="status" aria-live="polite">${announcer.text.value}</div>

@@ -1,58 +1,39 @@
-/** Renders the notices in the dashboard's header. Each one opens the view that has its remedy. */
+/** Renders the conditions of the cluster that every view shows. */
 import * as l10n from '@vscode/l10n';
 import { html, type TemplateResult } from 'lit-html';
-import { type LimitNotice, listLimitNotices } from '../../src/cluster/diagnosis/describeLimitStatus.ts';
-import type { FaultNotice, HeaderNotice } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { type IconName, icon } from '../controls/icons.ts';
-import { watchLinkedGroup } from '../practice/watchedGroup.ts';
+import { describeFullCluster } from '../../src/base/kafka/limitStatus.ts';
+import type { FaultNotice } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { icon } from '../controls/icons.ts';
 import { openView } from '../state/actions.ts';
 import * as state from '../state/state.ts';
 import { describeFault } from '../texts/describeFault.ts';
 
-interface NoticeView {
-  readonly icon: IconName;
-  readonly text: string;
-  /** The lines of the tooltip. */
-  readonly details: readonly string[];
-  /** The group that the notice opens. Without one, it opens Cluster. */
-  readonly groupId?: string | undefined;
-}
-
+/** Renders the injected faults in the header. The button opens Cluster, which can clear them. */
 export function renderHeaderNotices(): readonly TemplateResult[] {
-  return state.notices.value.map(describeNotice).map(
-    (notice) => html`<button
+  const notices = state.notices.value.filter((notice) => notice.kind === 'faults');
+  return notices.map(describeFaults).map(
+    ({ text, details }) => html`<button
       class="header-notice warn fact"
       type="button"
-      title=${notice.details.join('\n')}
-      @click=${() => openRemedy(notice)}
-    >${icon(notice.icon)}<span class="cut">${notice.text}</span></button>`,
+      title=${details.join('\n')}
+      @click=${() => openView('cluster')}
+    >${icon('zap')}<span class="cut">${text}</span></button>`,
   );
 }
 
-function openRemedy({ groupId }: NoticeView): void {
-  openView(groupId === undefined ? 'cluster' : 'groups');
-  if (groupId !== undefined) watchLinkedGroup({ group: groupId, topic: '' });
+/** Renders the cause and the remedies of a full cluster, for which the header has no room. */
+export function renderFullBanner(): readonly TemplateResult[] {
+  const notices = state.notices.value.filter((notice) => notice.kind === 'full');
+  return notices.map(
+    ({ full }) =>
+      html`<div class="full-cluster" role="alert">${icon('warning', 'warn')}<span>${describeFullCluster(full, l10n)}</span></div>`,
+  );
 }
 
-function describeNotice(notice: HeaderNotice): NoticeView {
-  switch (notice.kind) {
-    case 'faults':
-      return describeFaults(notice);
-    case 'writes':
-      return describeWrites(listLimitNotices(notice.status, l10n));
-  }
-}
-
-/** The header has room for one notice. Its tooltip has all of them. */
-function describeWrites(notices: readonly LimitNotice[]): NoticeView {
-  const { label, topic, groupId } = notices[0] as LimitNotice;
-  const cause = groupId === undefined ? undefined : l10n.t('waiting for {0}', groupId);
-  const text = [label, cause, topic].filter((part) => part !== undefined).join(' · ');
-  const details = notices.flatMap((notice) => [notice.title, ...notice.details]);
-  return { icon: 'warning', text, details, groupId };
-}
-
-function describeFaults({ brokers, isRegistryUnavailable }: FaultNotice): NoticeView {
+function describeFaults({ brokers, isRegistryUnavailable }: FaultNotice): {
+  text: string;
+  details: readonly string[];
+} {
   // A fault that was injected into all brokers counts once.
   const labels = new Set<string>();
   const details: string[] = [];
@@ -68,5 +49,5 @@ function describeFaults({ brokers, isRegistryUnavailable }: FaultNotice): Notice
   }
   if (isRegistryUnavailable) add(l10n.t('Schema registry made unavailable'));
   const text = labels.size === 1 ? l10n.t('Fault: {0}', ...labels) : l10n.t('{0} faults', labels.size);
-  return { icon: 'zap', text, details };
+  return { text, details };
 }

@@ -1,7 +1,6 @@
 /** Renders the text above the chart: one headline, and one finding or note. Advice opens on request. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { describeGroupLosses } from '../../src/cluster/diagnosis/describeLimitStatus.ts';
 import type {
   DeadLetterNote,
   FindingRow,
@@ -13,7 +12,6 @@ import { icon } from '../controls/icons.ts';
 import { formatLagCount, type NumberFormatter } from '../format/format.ts';
 import { openMessage } from '../messages/openMessage.ts';
 import { watchGroup } from '../practice/watchedGroup.ts';
-import { lossyTopics } from '../state/state.ts';
 import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import {
   describeCoverage,
@@ -61,7 +59,6 @@ export function renderSummary(snapshot: GroupTopicSnapshot, input: SummaryInput)
       ${hasAdvice ? renderAdviceToggle(snapshot.group, showsAdvice, ranked.length) : nothing}
     </div>
     <p class="group-rates muted">${describeRates(snapshot, numbers)}</p>
-    ${describeGroupLosses(lossyTopics.value, snapshot.group, l10n).map((text) => html`<p class="warn">${text}</p>`)}
     ${listDeadLetters(snapshot).map(renderDeadLetters)}
     <p class="muted">${showsNote ? note : measurements} ${isStatusCurrent ? renderMessageLinks(snapshot, findings) : nothing}</p>
     ${renderFindings(findings, { showsFixes: showsAdvice })}

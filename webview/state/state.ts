@@ -5,7 +5,6 @@
 
 import { batch, computed } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
-import type { TrimmedTopic } from '../../src/base/kafka/limitStatus.ts';
 import type {
   ClusterChoices,
   ClusterSummary,
@@ -54,8 +53,6 @@ export const remoteName = computed(() => {
 /** The topic that was selected last, in any view. It may not exist. */
 export const selectedTopic = pageLifetime.signal('');
 export const notices = clusterLifetime.signal<readonly HeaderNotice[]>([]);
-/** The topics in which a limit has deleted messages before a group committed them. */
-export const lossyTopics = clusterLifetime.signal<readonly TrimmedTopic[]>([]);
 export const error = clusterLifetime.signal<DashboardError | null>(null);
 /** Incremented when the theme changes, so that canvases resolve their colours again. */
 export const theme = pageLifetime.signal(0);
@@ -112,7 +109,6 @@ export function receive(message: DashboardUpdate): void {
       break;
     case 'headerNotices':
       notices.value = message.notices;
-      lossyTopics.value = message.lossyTopics;
       break;
     case 'error':
       error.value = message.error;

@@ -1,35 +1,94 @@
-/** The effects of a cluster's memory or disk limit. The brokers report them, and all front ends show them. */
+/** The state of a cluster's memory and disk limits. The brokers report it, and all front ends show it. */
+import { englishLocalizer, type Localizer } from '../localizer.ts';
+import { formatSize } from '../text/formatSize.ts';
 
-/** Unlike the sizes of the logs, these fields do not change with every write. */
+/** Unlike the sizes of the logs, this does not change with every write. */
 export interface LimitStatus {
+  /** Set while the cluster rejects writes. */
+  readonly full?: FullCluster | undefined;
+}
+
+/** Replicas count once. */
+export interface UsedLimit {
   readonly limitBytes: number;
-  /** The existing topics that have lost records since the cluster started. */
-  readonly trimmedTopics?: readonly TrimmedTopic[];
-  /** The topics whose writes are slowed or rejected because of their backlog. */
-  readonly throttledTopics?: readonly ThrottledTopic[];
-  /** The error messages that producers get. */
-  readonly rejectionReasons?: readonly string[];
+  readonly heldBytes: number;
 }
 
-export interface TrimmedTopic {
+/** Its own limit is the memory limit of a temporary cluster, or the disk limit of a stored one. */
+export interface LimitUsage extends LimitStatus, UsedLimit {
+  /** The size of all replicas' messages in files. Omitted for a temporary cluster without files. */
+  readonly diskBytes?: number | undefined;
+  /** The disk limit of a temporary cluster that has files. */
+  readonly overflow?: UsedLimit | undefined;
+  /** The free disk space, if the cluster has files and that space is low enough for a warning. */
+  readonly lowFreeBytes?: number | undefined;
+}
+
+export interface FullCluster {
+  readonly cause: FullCause;
+  readonly largestTopic?: LargestTopic | undefined;
+  readonly isTemporary: boolean;
+}
+
+export type FullCause =
+  | { readonly type: 'memoryLimit' | 'diskLimit'; readonly limitBytes: number }
+  | { readonly type: 'freeSpace' }
+  | { readonly type: 'writeError'; readonly code: string; readonly folder: string };
+
+export interface LargestTopic {
   readonly name: string;
-  readonly droppedBytes: number;
-  /** The cause of the last eviction. */
-  readonly cause: 'memoryLimit' | 'diskLimit' | 'freeSpace';
-  readonly losses?: readonly GroupLoss[];
+  readonly obstacle: TopicObstacle;
 }
 
-/** The messages that were deleted before a group committed them. */
-export interface GroupLoss {
-  readonly groupId: string;
-  /** The number of deleted offsets after the group's commits. */
-  readonly count: number;
+/** The reason why a topic keeps its messages. The last three apply to a topic that is only compacted. */
+export type TopicObstacle = 'retention' | 'stoppedBroker' | 'openTransaction' | 'compactionLag' | 'liveKeys';
+
+/** Returns the error message that producers get. */
+export function describeFullCluster(full: FullCluster, l10n: Localizer = englishLocalizer): string {
+  return [l10n.t('The cluster is full, and rejects writes.'), ...listFullDetails(full, l10n)].join(' ');
 }
 
-export interface ThrottledTopic {
-  readonly name: string;
-  /** The group that is furthest behind. Undefined while a coordinator is unavailable. */
-  readonly groupId?: string | undefined;
-  /** The error message that producers get. Undefined while the writes are only slowed. */
-  readonly rejectionReason?: string | undefined;
+/** Returns the cause and the remedies. Each sentence is short enough for a row of the side bar. */
+export function listFullDetails(full: FullCluster, l10n: Localizer): readonly string[] {
+  const { cause, largestTopic } = full;
+  const details = [describeFullCause(cause, l10n)];
+  if (largestTopic !== undefined) {
+    details.push(l10n.t('The largest topic is {0}.', largestTopic.name));
+    details.push(...listTopicRemedies(largestTopic.obstacle, l10n));
+  }
+  if (cause.type === 'freeSpace') return [...details, l10n.t('Or free disk space.')];
+  if (cause.type === 'writeError') return [...details, l10n.t('Or make that folder writable.')];
+  details.push(l10n.t('Or restart with a higher limit.'));
+  if (full.isTemporary) details.push(l10n.t('A restart deletes all messages.'));
+  return details;
+}
+
+export function describeFullCause(cause: FullCause, l10n: Localizer): string {
+  switch (cause.type) {
+    case 'memoryLimit':
+      return l10n.t('Its memory limit is {0}.', formatSize(cause.limitBytes));
+    case 'diskLimit':
+      return l10n.t('Its disk limit is {0}.', formatSize(cause.limitBytes));
+    case 'freeSpace':
+      return l10n.t('The disk is almost full.');
+    case 'writeError':
+      return l10n.t('Eddy cannot write to {0} ({1}).', cause.folder, cause.code);
+  }
+}
+
+/** Kafka rejects DeleteRecords for a topic that is only compacted. */
+function listTopicRemedies(obstacle: TopicObstacle, l10n: Localizer): readonly string[] {
+  const deleteTopics = l10n.t('Or delete topics.');
+  switch (obstacle) {
+    case 'retention':
+      return [l10n.t('Delete topics or messages.'), l10n.t('Or set its retention.bytes.')];
+    case 'stoppedBroker':
+      return [l10n.t('Start the stopped brokers.'), deleteTopics];
+    case 'openTransaction':
+      return [l10n.t('End its open transaction.'), deleteTopics];
+    case 'compactionLag':
+      return [l10n.t('Lower its min.compaction.lag.ms.'), deleteTopics];
+    case 'liveKeys':
+      return [l10n.t('Wait for its compaction.'), l10n.t('Or publish tombstones.'), deleteTopics];
+  }
 }

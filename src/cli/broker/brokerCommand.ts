@@ -196,10 +196,10 @@ function formatFailure(error: unknown): string | undefined {
 function parseExplicitOptions(values: BrokerOptionValues): ExplicitOptions {
   const { 'data-dir': directory, flush, advertise } = values;
   const memoryLimit = parseLimit(values['memory-limit'], '--memory-limit');
-  const diskLimit = parseLimit(values['disk-limit'], '--disk-limit');
+  const usesNoFiles = values['disk-limit'] === '0' && directory === undefined;
+  const diskLimit = usesNoFiles ? 0 : parseLimit(values['disk-limit'], '--disk-limit');
   const restoresStrays = values['restore-strays'];
   for (const [option, isGiven] of [
-    ['--disk-limit', diskLimit !== undefined],
     ['--flush', flush !== undefined],
     ['--restore-strays', restoresStrays],
     ['--allow-deletion', values['allow-deletion']],
@@ -210,8 +210,9 @@ function parseExplicitOptions(values: BrokerOptionValues): ExplicitOptions {
     ...parseStartArguments(values),
     ...(schemaRegistryPort !== undefined && { schemaRegistry: true, schemaRegistryPort }),
     memoryLimitMebibytes: memoryLimit,
+    diskLimitMebibytes: diskLimit,
     ...(directory !== undefined && {
-      storage: { directory, flush: parseFlush(flush ?? 'os'), restoresStrays, limitMebibytes: diskLimit },
+      storage: { directory, flush: parseFlush(flush ?? 'os'), restoresStrays },
     }),
     security: parseSecurity(values),
     ...(advertise !== undefined && { advertisedHost: advertise }),

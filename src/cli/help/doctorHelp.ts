@@ -7,7 +7,7 @@ export const doctorHelp: CommandHelp = {
   text: `Checks the connection, then prints what is wrong with the applications on the cluster, and how to fix it.
 An Eddy cluster reports its findings immediately. A remote cluster is observed first, and only some rules can run.
 Standard error lists the facts of each group that is not known to be fine, consumers that started late,
-the count and latest reason of dead letters, trimmed topics, rejected writes and low disk space.
+the count and latest reason of dead letters, rejected writes and low disk space.
 They do not change the exit code. The command joins no group and changes nothing.
 
   --duration TIME           how long to observe, such as 45s or 2m; default: 0s for Eddy, otherwise 30s

@@ -55,9 +55,9 @@ const commands: Readonly<Record<string, CommandHelp>> = {
   --fast-rejoin           a restarted consumer does not wait for its old session to expire
   --hold-paused-clients   for debugging: connected but silent clients never time out; hides slow handlers
   --no-process-lookup     do not look up the process, program and folder of each client
-  --memory-limit 1024     without --data-dir: limit for messages, in MiB
+  --memory-limit 1024     memory for messages, in MiB; what does not fit goes to files
   --data-dir DIR          store data in this directory and reuse it at the next start; default: in memory
-  --disk-limit 10240      with --data-dir: limit for messages, in MiB
+  --disk-limit 10240      limit for messages in files, in MiB; 0 uses no files, without --data-dir
                           each replica is a further copy on the disk
   --flush os|always       with --data-dir: os survives a process crash; always also survives a power failure
   --restore-strays        with --data-dir: recreate the topics of directories that were marked as stray

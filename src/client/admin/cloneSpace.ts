@@ -6,8 +6,6 @@ import { isEddyCluster } from '../connection/metadata.ts';
 export interface SpaceShortage {
   readonly neededBytes: number;
   readonly usableBytes: number;
-  /** True for Eddy, which deletes messages to make room. */
-  readonly deletesMessages: boolean;
 }
 
 /** Returns undefined if the copy fits, or if the target does not report its space. */
@@ -26,7 +24,7 @@ export async function findSpaceShortage(
   const totalBytes = sizes.reduce((sum, sizeBytes) => sum + sizeBytes, 0);
   // Eddy's brokers share one limit.
   const usableBytes = isEddy ? Math.min(...sizes) : totalBytes / replicationFactor;
-  return neededBytes > usableBytes ? { neededBytes, usableBytes, deletesMessages: isEddy } : undefined;
+  return neededBytes > usableBytes ? { neededBytes, usableBytes } : undefined;
 }
 
 /** Returns the size of the partitions that the brokers report, counting replicas once. */

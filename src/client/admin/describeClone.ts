@@ -45,16 +45,11 @@ export function describeClonePlan(plan: ClonePlan, l10n: FormattingLocalizer): r
 }
 
 function describeShortage(shortage: SpaceShortage, l10n: FormattingLocalizer): string {
-  const sizes = l10n.t(
+  return l10n.t(
     'The copy needs about {0}, but the target has room for {1}.',
     formatSize(shortage.neededBytes),
     formatSize(shortage.usableBytes),
   );
-  if (!shortage.deletesMessages) return sizes;
-  const effect = l10n.t(
-    'If you continue, the largest topics there can permanently lose their oldest messages. Raise the limit of the cluster or delete topics first.',
-  );
-  return `${sizes} ${effect}`;
 }
 
 function* describeConfigs(plan: ClonePlan, l10n: FormattingLocalizer): Generator<string> {

@@ -1,17 +1,10 @@
-/** Reports the topics that an Eddy cluster has trimmed, its slowed or rejected writes, and low disk space. */
+/** Reports the rejected writes and the low disk space of an Eddy cluster. */
 
-import { englishLocalizer } from '../../base/localizer.ts';
+import { describeFullCluster } from '../../base/kafka/limitStatus.ts';
 import { formatSize } from '../../base/text/formatSize.ts';
-import { describeLosses, listLimitLines } from '../../cluster/diagnosis/describeLimitStatus.ts';
 import type { MemoryStatus } from '../../cluster/server/control.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { unlessForbidden } from '../errors.ts';
-
-const causeTexts = {
-  memoryLimit: 'the cluster was near its memory limit. Raise the limit, or delete topics',
-  diskLimit: 'the cluster was near its disk limit. Raise the limit, or delete topics',
-  freeSpace: 'the disk was almost full. Free disk space',
-};
 
 /** Returns no lines for any other cluster. */
 export async function describeLimits(service: Pick<ClusterService, 'eddy'>): Promise<readonly string[]> {
@@ -20,13 +13,8 @@ export async function describeLimits(service: Pick<ClusterService, 'eddy'>): Pro
   return status === undefined ? [] : [...listNotes(status.memory)];
 }
 
-function* listNotes(memory: MemoryStatus): Generator<string> {
-  if (memory.lowFreeBytes !== undefined)
-    yield `The disk has only ${formatSize(memory.lowFreeBytes)} free. When it is almost full, large topics stop growing.`;
-  for (const topic of memory.trimmedTopics ?? []) {
-    const { name, droppedBytes, cause } = topic;
-    const effect = `Eddy deleted the oldest ${formatSize(droppedBytes)} of the topic ${name}, because ${causeTexts[cause]}.`;
-    yield [effect, ...describeLosses(topic, englishLocalizer)].join(' ');
-  }
-  yield* listLimitLines(memory);
+function* listNotes({ full, lowFreeBytes }: MemoryStatus): Generator<string> {
+  if (full !== undefined) yield describeFullCluster(full);
+  else if (lowFreeBytes !== undefined)
+    yield `The disk has only ${formatSize(lowFreeBytes)} free. When it is almost full, the cluster rejects writes.`;
 }

@@ -24,14 +24,13 @@ import {
 } from './controller/metadataImage.ts';
 import { decodeMetadataRecord } from './controller/metadataRecord.ts';
 import { ControllerChannel } from './controllerChannel.ts';
-import { ConsumerFetches } from './fetch/consumerFetches.ts';
 import { FetchSessionCache } from './fetch/fetchSessionCache.ts';
 import { GroupCoordinator } from './groupCoordinator.ts';
 import type { ControlHandler } from './handlers/eddyControl.ts';
 import { createPeerContext } from './handlers/peerContext.ts';
 import { allHandlers } from './handlers/table.ts';
 import type { ClientHold } from './hold/clientHold.ts';
-import type { MemoryLimit } from './memoryLimit.ts';
+import type { ClusterLimit } from './limit/clusterLimit.ts';
 import type { MessageReset } from './messageReset.ts';
 import type { Reply } from './peers.ts';
 import { ProducerIdManager } from './producerIdManager.ts';
@@ -72,7 +71,7 @@ export class Broker {
    */
   readonly mutationQuotas: MutationQuotas;
   readonly purgatory: Purgatory;
-  readonly memoryLimit: MemoryLimit;
+  readonly limit: ClusterLimit;
   readonly messageReset: MessageReset;
   readonly observer: ClusterObserver;
   readonly controlHandler: ControlHandler | undefined;
@@ -87,7 +86,6 @@ export class Broker {
   readonly producerIds: ProducerIdManager;
   readonly autoTopics: AutoTopicCreation;
   readonly fetchSessions: FetchSessionCache;
-  readonly consumerFetches = new ConsumerFetches();
   readonly clientMetrics: ClientMetrics;
   /** The level of this node's logger (see `config/logLevel.ts`). */
   logLevel = 'INFO';
@@ -98,7 +96,7 @@ export class Broker {
   #joined = false;
 
   constructor(options: BrokerOptions) {
-    const { nodeId, disk, peers, memoryLimit, now } = options;
+    const { nodeId, disk, peers, limit, now } = options;
     this.#options = options;
     const configs = options.configs.withDynamicConfigs(
       dynamicConfigs(this.image, nodeId),
@@ -110,7 +108,7 @@ export class Broker {
     this.authorizer = options.authorizer && new Authorizer(this.image.acls, options.authorizer);
     this.quotaManager = new ClientQuotaManager(this.image.quotas, configs);
     this.mutationQuotas = new MutationQuotas(this.image.quotas, configs);
-    this.memoryLimit = memoryLimit;
+    this.limit = limit;
     this.messageReset = options.messageReset;
     this.hold = options.hold;
     this.observer = options.observer;
@@ -141,7 +139,7 @@ export class Broker {
       timers: this.timers,
       image: this.image,
       purgatory: this.purgatory,
-      memoryLimit,
+      limit,
       // Replicas act on the metadata image, so read the broker epoch from the image too. The broker's
       // registration can appear in the image before the controller's response to the registration request
       // arrives.

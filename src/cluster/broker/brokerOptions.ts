@@ -8,7 +8,7 @@ import type { Endpoint } from './controller/metadataImage.ts';
 import type { Disk } from './disk.ts';
 import type { ControlHandler } from './handlers/eddyControl.ts';
 import type { ClientHold } from './hold/clientHold.ts';
-import type { MemoryLimit } from './memoryLimit.ts';
+import type { ClusterLimit } from './limit/clusterLimit.ts';
 import type { MessageReset } from './messageReset.ts';
 import type { Peers } from './peers.ts';
 import type { ScramHashes } from './sasl/scram.ts';
@@ -24,7 +24,7 @@ export interface BrokerOptions {
   readonly disk: Disk;
   readonly peers: Peers;
   /** Shared by all nodes in the process. */
-  readonly memoryLimit: MemoryLimit;
+  readonly limit: ClusterLimit;
   /** Shared by all nodes in the process. */
   readonly messageReset: MessageReset;
   readonly hold: ClientHold;

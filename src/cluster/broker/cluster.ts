@@ -12,17 +12,16 @@ import { type ConnectedClient, Connection, type ConnectionHost } from './connect
 import type { MetadataImage } from './controller/metadataImage.ts';
 import { createPeers } from './createPeers.ts';
 import { Disk } from './disk.ts';
-import { DiskBudget } from './diskBudget.ts';
 import { clientHandlers } from './handlers/table.ts';
 import { ClientHold } from './hold/clientHold.ts';
+import { ClusterLimit } from './limit/clusterLimit.ts';
+import { StoredTopics } from './limit/storedTopics.ts';
 import { LogMemory } from './log/logMemory.ts';
-import { MemoryLimit } from './memoryLimit.ts';
 import { MessageReset } from './messageReset.ts';
 import { randomUuid } from './randomUuid.ts';
 import { RequestFaults } from './requestFaults.ts';
 import { createAuthenticator } from './sasl/createAuthenticator.ts';
 import { settleLeaders } from './settleLeaders.ts';
-import { StoredTopics } from './storedTopics.ts';
 import { earlierOf, Timers } from './timers.ts';
 
 export type NodeState = 'running' | 'stopping' | 'stopped' | 'killed';
@@ -30,6 +29,7 @@ export type NodeState = 'running' | 'stopping' | 'stopped' | 'killed';
 /** The callbacks through which a connection writes to and closes the client's socket. */
 export type ClientLink = Pick<ConnectionHost, 'write' | 'isCongested' | 'close' | 'drained'>;
 
+const noLimits = { memoryLimitBytes: Number.POSITIVE_INFINITY, overflow: undefined };
 const localClient: ConnectedClient = { host: '/127.0.0.1' };
 
 /**
@@ -47,7 +47,7 @@ const maxLeapSteps = 2_000;
 export class Cluster {
   readonly clusterId: string;
   /** Exposed for the host's status report. */
-  readonly memoryLimit: MemoryLimit;
+  readonly limit: ClusterLimit;
   readonly hold: ClientHold;
   readonly #messageReset = new MessageReset();
   readonly #options: ClusterOptions;
@@ -70,20 +70,14 @@ export class Cluster {
     this.#timers = new Timers(options.now);
     this.hold = new ClientHold(this.#timers, (event) => options.observer?.clientHeld?.(event));
     this.clusterId = options.clusterId ?? randomUuid(options.random);
-    const { memory = new LogMemory() } = options;
+    const { compression, random, memory = new LogMemory(), limits = noLimits } = options;
     const topics = new StoredTopics(() => this.#nodes.values());
-    this.memoryLimit = new MemoryLimit({
-      limitBytes: options.memoryLimitBytes ?? Number.POSITIVE_INFINITY,
-      memory,
-      diskBudget: options.diskBudget && new DiskBudget(options.diskBudget, topics, () => this.#now),
-      topics,
-      listFormerConsumers: () => options.listFormerConsumers?.() ?? [],
-      now: () => this.#now,
-    });
+    const nodeCount = options.endpoints.length;
+    this.limit = new ClusterLimit(limits, { memory, topics, nodeCount, now: () => this.#now });
     this.#nodes = new Map(
       options.endpoints.map((endpoint, index) => {
         const id = index + 1;
-        const disk = new Disk({ compression: options.compression, memory, random: options.random });
+        const disk = new Disk({ compression, memory, random, overflow: limits.overflow });
         return [id, createStoppedNode({ id, endpoint, disk, faults: new RequestFaults(options.random) })];
       }),
     );
@@ -249,7 +243,7 @@ export class Cluster {
         now: () => this.#now,
         getNode: (nodeId) => this.#node(nodeId),
       }),
-      memoryLimit: this.memoryLimit,
+      limit: this.limit,
       hold: this.hold,
       messageReset: this.#messageReset,
       createTopicPolicy: this.#options.createTopicPolicy ?? (() => undefined),
@@ -293,6 +287,7 @@ export class Cluster {
   /** Removes the messages of all topics except Kafka's internal topics and `retainedTopics`. */
   resetMessages(retainedTopics: readonly string[] = []): void {
     this.#messageReset.run([...this.#nodes.values()], retainedTopics);
+    this.limit.onMessagesRemoved();
     this.#runUntilIdle();
   }
 
@@ -326,6 +321,8 @@ export class Cluster {
     }
     this.#now = Math.max(this.#now, now);
     this.#runUntilIdle();
+    // Keeps the reported state current while no write arrives.
+    if (this.limit.update()) this.#runUntilIdle();
   }
 
   /**

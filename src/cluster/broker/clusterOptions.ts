@@ -7,22 +7,14 @@ import type { ListenerDescription } from './config/nodeConfigs.ts';
 import type { CreateTopicPolicy } from './controller/controller.ts';
 import type { Endpoint } from './controller/metadataImage.ts';
 import type { Disk } from './disk.ts';
-import type { DiskBudgetOptions } from './diskBudget.ts';
 import type { ControlHandler } from './handlers/eddyControl.ts';
+import type { LimitOptions } from './limit/clusterLimit.ts';
 import type { LogMemory } from './log/logMemory.ts';
 import type { Network } from './network.ts';
 import type { MessageSerializer } from './peers.ts';
 import type { SaslMechanism } from './sasl/mechanism.ts';
 import type { ScramHashes } from './sasl/scram.ts';
 import type { AuthorizerOptions } from './security/authorizer.ts';
-
-/** A consumer that is running, but is no longer a member of its group, for example after a long pause. */
-export interface FormerConsumer {
-  readonly groupId: string;
-  readonly clientId: string;
-  /** The topics that it last subscribed to or owned. */
-  readonly topics: readonly string[];
-}
 
 export interface ClusterOptions {
   /** The client endpoint of each node. Node IDs are assigned in this order, starting at 1. */
@@ -37,10 +29,8 @@ export interface ClusterOptions {
   readonly network: Network;
   /** Decompresses batches when a topic's configuration requires it. */
   readonly compression?: Compression;
-  /** The memory limit for the logs of all nodes together. Unlimited if omitted. */
-  readonly memoryLimitBytes?: number;
-  /** Set for a cluster on disk. Its limit counts the stored messages instead of their memory. */
-  readonly diskBudget?: DiskBudgetOptions | undefined;
+  /** If omitted, the cluster is temporary and unlimited. */
+  readonly limits?: LimitOptions;
   /** Tracks the memory used by the logs, including the logs from `openDisk`. */
   readonly memory?: LogMemory;
   /** The cluster ID from an earlier run. A new ID is generated if omitted. */
@@ -51,8 +41,6 @@ export interface ClusterOptions {
    */
   openDisk?(nodeId: number): Disk | undefined;
   readonly observer?: ClusterObserver;
-  /** Called during Produce requests near the limit, so it must be fast and must not change the cluster. */
-  listFormerConsumers?(): readonly FormerConsumer[];
   /** Executes authorized EddyControl requests. If omitted, they are rejected. */
   readonly controlHandler?: ControlHandler;
   /** The enabled SASL mechanisms. If there are none, clients do not authenticate. */

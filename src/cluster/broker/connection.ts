@@ -28,7 +28,7 @@ import { FaultableRequest } from './faultableRequest.ts';
 import type { Handler, RequestContext } from './handlers/handler.ts';
 import { getLease } from './log/bufferLease.ts';
 import { observeRequest } from './observeRequest.ts';
-import { isProduce, ProduceDelay, peekProduce, produceRetryMs } from './produceDelay.ts';
+import { isProduce, peekProduce } from './peekProduce.ts';
 import type { FaultTarget } from './requestFaults.ts';
 import { ResponseQueue, type ResponseSlot, type WriteResponse } from './responseQueue.ts';
 import type { Authenticator, SaslMode } from './sasl/authenticator.ts';
@@ -91,14 +91,13 @@ export class Connection {
   readonly #client: ConnectedClient;
   readonly #backlog: Buffer[] = [];
   readonly #responses: ResponseQueue;
-  readonly #produceDelay: ProduceDelay;
   #backlogBytes = 0;
   #isProcessing = false;
   #clientId = '';
   #software = { name: '', version: '' };
   #closed = false;
   readonly #closeListeners = new CloseListeners();
-  /** No request starts before this time, because of the client's quota or a slowed topic. */
+  /** No request starts before this time, because of the client's quota. */
   #mutedUntilMs = 0;
 
   constructor(host: ConnectionHost, client: ConnectedClient) {
@@ -106,7 +105,6 @@ export class Connection {
     this.#client = client;
     this.#frames = new FrameReader(host.maxRequestBytes, framePool);
     this.#responses = new ResponseQueue(host.write);
-    this.#produceDelay = new ProduceDelay(host.broker);
   }
 
   get brokerId(): number {
@@ -204,15 +202,11 @@ export class Connection {
     const next = this.#backlog[0];
     const isMuted = this.#mutedUntilMs > 0 && this.#host.broker.timers.now < this.#mutedUntilMs;
     if (next === undefined || isMuted || this.#host.isCongested?.() === true) return false;
-    if (!this.#responses.canStart(isProduce(next))) return false;
-    if (!isProduce(next) || !this.#produceDelay.mustWait(next)) return true;
-    this.#mute(produceRetryMs);
-    return false;
+    return this.#responses.canStart(isProduce(next));
   }
 
   #startRequest(frame: Buffer): void {
     this.#backlogBytes -= frame.length;
-    this.#produceDelay.reset();
     this.#closeListeners.recordRequest(this.#host.broker.timers.now);
     try {
       // The frame's memory is reused. Only the Produce handler copies the bytes that it retains.

@@ -4,11 +4,13 @@
  * `Disk` or one that was recovered from the files. With a `NodeReader`, old batches are only in the files.
  */
 import type { Compression } from '../../formats/protocol/compression.ts';
+import type { Overflow } from './limit/overflow.ts';
 import { hasSummaryFile } from './log/fileSegment.ts';
 import { Log } from './log/log.ts';
 import { defaultLogConfig, type LogConfig } from './log/logConfig.ts';
 import { LogHost } from './log/logHost.ts';
 import type { LogMemory } from './log/logMemory.ts';
+import type { LogOptions } from './log/logOptions.ts';
 import type { LogSegment } from './log/segment.ts';
 import { partitionKey } from './partitionKey.ts';
 import type { ElectionState } from './quorum/quorumState.ts';
@@ -41,7 +43,9 @@ export interface DiskOptions {
   readonly memory?: LogMemory;
   /** Returns a number in [0, 1), for `segment.jitter.ms`. */
   readonly random?: () => number;
-  /** If omitted, the disk exists only in memory. */
+  /** Takes the batches that exceed the memory limit, if there are no `files`. */
+  readonly overflow?: Overflow | undefined;
+  /** If omitted, the disk is temporary. */
   readonly files?: DiskFiles;
 }
 
@@ -79,6 +83,7 @@ export class Disk {
   readonly metadataSnapshots: SnapshotStore;
   readonly #path: string | undefined;
   readonly #reader: NodeReader | undefined;
+  readonly #overflow: Overflow | undefined;
   readonly #logHost: LogHost;
   readonly #directory: NodeDirectory | undefined;
   readonly #metadataFiles: PartitionDirectory | undefined;
@@ -91,6 +96,7 @@ export class Disk {
     const recovered = files?.recovered;
     this.#path = files?.path;
     this.#reader = files?.reader;
+    this.#overflow = options.overflow;
     this.#logHost = new LogHost(options);
     if (files?.path !== undefined)
       this.#directory = new NodeDirectory(files.storage, files.voters, recovered);
@@ -121,7 +127,7 @@ export class Disk {
 
   /** True while the batches that are waiting to be written exceed the cache. */
   get hasBacklog(): boolean {
-    return this.#reader?.cache.hasBacklog === true;
+    return (this.#reader?.cache ?? this.#overflow)?.hasBacklog === true;
   }
 
   get quorumState(): ElectionState | undefined {
@@ -281,7 +287,7 @@ export class Disk {
     const { topic, topicId, partition } = name;
     const source =
       this.#reader && new PartitionSource(this.#reader, directoryName(name), this.#logHost.compression);
-    const log = this.#openLog(configs, files, recovered, source);
+    const log = this.#openLog(configs, files, recovered, { source, overflow: this.#overflow });
     // List the fields explicitly. An object created by spreading uses more memory, and there can be thousands
     // of logs.
     const stored = { topic, topicId, partition, log, files, highWatermark };
@@ -294,12 +300,12 @@ export class Disk {
     configs: LogConfig,
     files: PartitionDirectory | undefined,
     recovered: LogRecoveryResult | undefined,
-    source?: PartitionSource,
+    segmentFiles: Pick<LogOptions, 'source' | 'overflow'> = {},
   ): Log {
     return new Log({
       configs,
       host: this.#logHost,
-      source,
+      ...segmentFiles,
       ...(files === undefined ? {} : { files }),
       ...(recovered === undefined ? {} : { recovered, startOffset: recovered.logStartOffset }),
     });

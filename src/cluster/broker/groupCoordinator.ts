@@ -14,7 +14,6 @@ import { defaultGroupConfigs, type GroupConfigs } from './group/groupConfigs.ts'
 import { GroupCoordinatorShard } from './group/shard.ts';
 import type { TopicDirectory } from './group/shardState.ts';
 import type { ClientHold } from './hold/clientHold.ts';
-import type { MemoryLimit } from './memoryLimit.ts';
 import type { MessageReset } from './messageReset.ts';
 import { partitionKey } from './partitionKey.ts';
 import type { ShareStateLifecycle } from './share/shareStateClient.ts';
@@ -23,7 +22,6 @@ export interface GroupCoordinatorHost extends CoordinatorRuntimeHost {
   readonly configs: BrokerConfigs;
   readonly hold: ClientHold;
   readonly observer: ClusterObserver;
-  readonly memoryLimit: Pick<MemoryLimit, 'groupRemoved'>;
   readonly messageReset: MessageReset;
   readonly autoTopics: Pick<AutoTopicCreation, 'createWithSettings'>;
 }
@@ -45,10 +43,7 @@ export class GroupCoordinator extends CoordinatorRuntime<GroupCoordinatorShard> 
           createTopics: (topics, clientId, retryAfterMs) =>
             host.autoTopics.createWithSettings(topics, clientId, retryAfterMs),
           usesFastRejoin: host.configs.boolean('eddy.fast.rejoin'),
-          onEvent: (event) => {
-            if (event.type === 'removed') host.memoryLimit.groupRemoved(event.groupId);
-            host.observer.groupEvent?.(event);
-          },
+          onEvent: (event) => host.observer.groupEvent?.(event),
           onGroupLoaded: (group) => host.observer.groupLoaded?.(group),
           onOffsetChanged: (change) => host.observer.offsetChanged?.(change),
         }),

@@ -20,8 +20,8 @@ export interface ResponseSlot {
 }
 
 /**
- * The maximum total size of the Produce requests that wait for replication at the same time. The memory limit
- * cannot evict their records until they are replicated.
+ * The maximum total size of the Produce requests that wait for replication at the same time. Retention
+ * cannot delete their records until they are replicated.
  */
 const maxPipelinedBytes = 1024 * 1024;
 

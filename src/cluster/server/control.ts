@@ -4,6 +4,7 @@
  * of `server/` that `editor/` may import.
  */
 
+import type { LimitUsage } from '../../base/kafka/limitStatus.ts';
 import type { PortDenial } from '../../base/process/describePortDenial.ts';
 import type { SaveSummary } from '../../base/storedData/saveSummary.ts';
 import type { Fault } from '../../formats/faults/fault.ts';
@@ -13,7 +14,6 @@ import type { RequestTrace } from '../broker/clusterObserver.ts';
 import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
 import type { GroupEvent } from '../broker/group/groupEvents.ts';
 import type { ClientHeldEvent, ConsumerHold } from '../broker/hold/clientHold.ts';
-import type { MemoryUsage } from '../broker/memoryUsage.ts';
 import type { PartitionReplicas } from '../broker/replica/partitionReplicas.ts';
 import type { ClientList, PublisherList } from '../diagnosis/clientList.ts';
 import type { PartitionMessageCount } from '../diagnosis/clusterState.ts';
@@ -63,11 +63,10 @@ export interface ServerOptions {
   /** Kafka's `num.partitions` and `default.replication.factor`. */
   readonly defaultPartitions: number;
   readonly defaultReplicationFactor: number;
-  /**
-   * The memory limit for the logs of all brokers. At the limit, old records are deleted first, and then
-   * writes are rejected.
-   */
+  /** The memory for the messages of all brokers. For a stored cluster, it is the size of the cache. */
   readonly memoryLimitMebibytes: number;
+  /** The limit for the messages in files. Replicas count once. With 0, a temporary cluster uses no files. */
+  readonly diskLimitMebibytes?: number | undefined;
   /** If omitted, every local client can connect in plain text. */
   readonly security?: ListenerSecurity;
   /** The host name in Kafka's advertised.listeners. Defaults to 127.0.0.1. */
@@ -204,13 +203,11 @@ export type ClusterEvent =
   | ClientHeldEvent
   | { readonly type: 'group'; readonly at: number; readonly event: GroupEvent };
 
-export interface MemoryStatus extends MemoryUsage {
+export interface MemoryStatus extends LimitUsage {
   /** The total size of all replicas' logs. */
   readonly logBytes: number;
   /** The resident set size of the whole process. */
   readonly residentBytes: number;
-  /** The size of all replicas' messages on disk. Omitted for a cluster in memory. */
-  readonly diskBytes?: number;
 }
 
 /** The facts that another process needs to reset the cluster. */

@@ -50,6 +50,8 @@ import {
   noRegistryReason,
   readyNodeIds,
 } from './status.ts';
+import { removeAbandonedFolders } from './storage/overflowFolder.ts';
+import { createOverflowWriter, type OverflowWriter } from './storage/overflowWriter.ts';
 import { Persistence } from './storage/persistence.ts';
 import { type ExportedCluster, exportRunningCluster } from './storage/snapshotFile.ts';
 import { toClusterOptions, toMonitorOptions } from './toClusterOptions.ts';
@@ -65,6 +67,8 @@ export class KafkaServer {
   readonly #cluster: Cluster;
   readonly #eventLog: ClusterEventLog;
   readonly #persistence: Persistence | undefined;
+  readonly #overflowWriter: OverflowWriter | undefined;
+  readonly #cleanUp = removeAbandonedFolders();
   readonly #listeners: ReadonlyMap<number, NodeListener>;
   readonly #sockets: ClientSockets;
   /** The callbacks of controlled shutdowns in progress, by node ID. */
@@ -86,16 +90,17 @@ export class KafkaServer {
     this.#eventLog = createEventLog(this, serverHost, () => this.#clock.now());
     this.#observer = createObserver(this, this.#eventLog, serverHost);
     this.#persistence = persistence;
+    if (persistence === undefined)
+      this.#overflowWriter = serverHost.disks?.writer ?? createOverflowWriter(serverHost);
     this.#listeners = new Map(listeners.map((listener) => [listener.nodeId, listener]));
     const configs = new BrokerConfigs(serverHost.configs);
     this.#cluster = new Cluster({
-      ...toClusterOptions(serverHost, listeners, persistence ?? serverHost.disks),
+      ...toClusterOptions(serverHost, listeners, persistence ?? serverHost.disks, this.#overflowWriter),
       describeListeners: (nodeId) => describeListeners(serverHost, this.#getListener(nodeId)),
       configs,
       now: this.#clock.now(),
       network: this.#network,
       observer: this.#observer,
-      listFormerConsumers: () => this.monitor.groups.consumers.listFormerConsumers(),
       controlHandler: async (request, nodeId, respond) => {
         const response = await serveControlRequest(this, serverHost, request, nodeId);
         this.#run(() => respond(response));
@@ -150,12 +155,13 @@ export class KafkaServer {
     serverHost: ServerHost,
     topics: ServerOptions['topics'] = [],
   ): Promise<KafkaServer> {
-    const { storage } = serverHost;
+    const { storage, memoryLimitBytes } = serverHost;
     const nodeIds = ports.map((_, index) => index + 1);
-    const persistence =
-      storage && (await Persistence.open(storage, nodeIds, (message, loss) => serverHost.log(message, loss)));
+    const log: ServerHost['log'] = (message, loss) => serverHost.log(message, loss);
+    const persistence = storage && (await Persistence.open(storage, nodeIds, log, memoryLimitBytes));
     const listeners = await openListeners(ports, serverHost).catch(async (error: unknown) => {
       await persistence?.abandon();
+      await serverHost.disks?.writer?.close();
       throw error;
     });
     const server = new KafkaServer(serverHost, listeners, persistence);
@@ -367,6 +373,8 @@ export class KafkaServer {
     this.#closePorts();
     this.#cluster.close();
     await this.#sockets.closeAfter(this.#persistence?.close(onProgress));
+    await this.#overflowWriter?.close();
+    await this.#cleanUp;
   }
 
   #onNodeDown(nodeId: number): void {
@@ -403,6 +411,7 @@ export class KafkaServer {
     if (this.#closed) return;
     this.#closePorts();
     this.#sockets.closeAfter(this.#persistence?.close()).catch(() => {});
+    this.#overflowWriter?.close().catch(() => {});
     this.#host.onFailure(error);
   }
 

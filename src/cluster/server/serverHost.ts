@@ -17,11 +17,11 @@ import type {
   StorageOptions,
 } from './control.ts';
 import type { RegistryServer } from './registryServer.ts';
+import type { LimitBytes } from './storage/overflowWriter.ts';
 import type { InitialDisks } from './storage/recoverMemoryFile.ts';
 
-export interface ServerHost {
+export interface ServerHost extends LimitBytes {
   readonly configs: Readonly<Record<string, string>>;
-  readonly memoryLimitBytes: number;
   readonly security?: ListenerSecurity;
   /** The host name in Metadata responses. Defaults to 127.0.0.1. */
   readonly advertisedHost?: string;

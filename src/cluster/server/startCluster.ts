@@ -4,13 +4,13 @@
  */
 
 import { hostname, platform } from 'node:os';
-import { getLimitMebibytes } from '../../base/kafka/messageLimit.ts';
 import type { ServerOptions } from './control.ts';
 import { loopbackHost } from './network/loopback.ts';
 import { checkListenerPorts } from './network/nodeRoutes.ts';
 import type { RegistryServer } from './registryServer.ts';
 import { KafkaServer } from './server.ts';
 import type { ServerHost } from './serverHost.ts';
+import type { LimitBytes } from './storage/overflowWriter.ts';
 import { checkBrokerConfigs } from './validateConfigs.ts';
 
 /**
@@ -34,9 +34,10 @@ export const developmentConfigs: Readonly<Record<string, string>> = {
 };
 
 const mebibyte = 1024 * 1024;
+const defaultDiskLimitMebibytes = 10 * 1024;
 const standardAuthorizer = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 
-interface StartClusterHost extends Omit<ServerHost, 'configs' | 'memoryLimitBytes'> {
+interface StartClusterHost extends Omit<ServerHost, 'configs' | keyof LimitBytes> {
   /** Replaces `log` for the requests that the schema registry rejects. */
   readonly logRegistryRejection?: (message: string) => void;
 }
@@ -50,6 +51,10 @@ interface StartClusterHost extends Omit<ServerHost, 'configs' | 'memoryLimitByte
 export async function startCluster(options: ServerOptions, host: StartClusterHost): Promise<KafkaServer> {
   checkBrokerConfigs(options.configs ?? {}, (message) => host.log(message));
   checkListenerPorts(options);
+  if (options.storage !== undefined && options.diskLimitMebibytes === 0)
+    throw new RangeError(
+      'A stored cluster needs a disk limit above 0. Raise it, or start a temporary cluster.',
+    );
   // A failure during startup rejects this call instead of being reported to the host.
   let rejectStart: ((error: unknown) => void) | undefined;
   const failure = new Promise<never>((_, reject) => {
@@ -68,6 +73,11 @@ export async function startCluster(options: ServerOptions, host: StartClusterHos
     registry?.close();
     throw error;
   }
+}
+
+export function toLimitBytes(options: ServerOptions): LimitBytes {
+  const { memoryLimitMebibytes, diskLimitMebibytes = defaultDiskLimitMebibytes } = options;
+  return { memoryLimitBytes: memoryLimitMebibytes * mebibyte, diskLimitBytes: diskLimitMebibytes * mebibyte };
 }
 
 async function openRegistry(
@@ -92,7 +102,7 @@ async function startServer(options: ServerOptions, host: StartClusterHost): Prom
   const brokerCount = options.ports.length;
   const registryUrl = host.registry?.status?.url;
   const serverHost: ServerHost = {
-    memoryLimitBytes: options.memoryLimitMebibytes * mebibyte,
+    ...toLimitBytes(options),
     configs: {
       ...developmentConfigs,
       // The editor reads this config to check whether the cluster runs on the editor's machine. The platform
@@ -128,6 +138,7 @@ async function startServer(options: ServerOptions, host: StartClusterHost): Prom
  * smaller than the usual 16 MiB.
  */
 function segmentBytes(options: ServerOptions): number {
-  const limitMebibytes = getLimitMebibytes(options);
-  return Math.min(16, Math.max(1, Math.floor(limitMebibytes / 64))) * mebibyte;
+  const { memoryLimitBytes, diskLimitBytes } = toLimitBytes(options);
+  const limitBytes = options.storage === undefined ? memoryLimitBytes : diskLimitBytes;
+  return Math.min(16, Math.max(1, Math.floor(limitBytes / mebibyte / 64))) * mebibyte;
 }

@@ -45,9 +45,7 @@ export function getMemoryStatus(cluster: Cluster): MemoryStatus {
   for (const nodeId of cluster.nodeIds) {
     for (const log of cluster.disk(nodeId).logs()) logBytes += log.sizeBytes;
   }
-  const status = { logBytes, residentBytes: process.memoryUsage.rss(), ...cluster.memoryLimit.usage };
-  const isOnDisk = cluster.nodeIds.some((nodeId) => cluster.disk(nodeId).path !== undefined);
-  return isOnDisk ? { ...status, diskBytes: logBytes } : status;
+  return { logBytes, residentBytes: process.memoryUsage.rss(), ...cluster.limit.usage };
 }
 
 /** Returns true if a fault is injected, or if too few nodes run to form a majority. */

@@ -1,20 +1,23 @@
 /** Derives the cluster's options from the host's settings, the open ports and the stored data. */
 
+import { readFreeBytes } from '../../base/storedData/readFreeBytes.ts';
 import { codecs } from '../../formats/compression/codecs.ts';
 import type { ClusterOptions } from '../broker/clusterOptions.ts';
+import type { LimitOptions } from '../broker/limit/clusterLimit.ts';
 import { newClusterId } from './clusterId.ts';
 import type { MonitorHost } from './monitor/monitorHost.ts';
 import type { NodeListener } from './network/listener.ts';
 import { loopbackHost } from './network/loopback.ts';
 import { createSaslOptions } from './security/saslOptions.ts';
 import type { ServerHost } from './serverHost.ts';
-import { toDiskBudgetOptions } from './storage/diskSpace.ts';
+import type { OverflowWriter } from './storage/overflowWriter.ts';
 import type { InitialDisks } from './storage/recoverMemoryFile.ts';
 
 export function toClusterOptions(
   host: ServerHost,
   listeners: readonly NodeListener[],
   disks: InitialDisks | undefined,
+  writer: OverflowWriter | undefined,
 ): Omit<ClusterOptions, 'configs' | 'now' | 'network'> {
   return {
     endpoints: listeners.map(({ port }) => ({ host: host.advertisedHost ?? loopbackHost, port })),
@@ -23,12 +26,29 @@ export function toClusterOptions(
     random: Math.random,
     processingClockMs: () => performance.now(),
     compression: codecs,
-    memoryLimitBytes: host.memoryLimitBytes,
-    diskBudget: host.storage && toDiskBudgetOptions(host.storage),
+    limits: toLimitOptions(host, writer),
+    ...(writer && { memory: writer.memory }),
     createTopicPolicy: (name) => host.createTopicPolicy?.(name),
     clusterId: disks?.clusterId ?? newClusterId(Math.random),
     ...(disks && { memory: disks.memory, openDisk: (nodeId) => disks.disk(nodeId) }),
   };
+}
+
+function toLimitOptions(host: ServerHost, writer: OverflowWriter | undefined): LimitOptions {
+  const { storage, memoryLimitBytes, diskLimitBytes } = host;
+  const disk = {
+    limitBytes: diskLimitBytes,
+    readFreeBytes(): number | undefined {
+      try {
+        return storage === undefined ? writer?.folder.readFreeBytes() : readFreeBytes(storage.directory);
+      } catch {
+        // If the directory is unusable, the next write reports that.
+        return undefined;
+      }
+    },
+  };
+  if (storage !== undefined) return { memoryLimitBytes: undefined, disk };
+  return { memoryLimitBytes, disk, overflow: writer?.overflow };
 }
 
 export function toMonitorOptions(

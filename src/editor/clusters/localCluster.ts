@@ -38,7 +38,6 @@ import type { ClusterConnection } from '../commands/clusterConnection.ts';
 import { notifyLifecycle, notifyRestored } from './clusterNotifications.ts';
 import { ClusterProject, type ClusterProjectDependencies } from './clusterProject.ts';
 import { createConnection, getConnectionKey, localProfile } from './createConnection.ts';
-import { EvictionNotifier } from './evictionNotifier.ts';
 import { chooseBrokerCount, confirmDiscard } from './lifecyclePrompts.ts';
 import { inspectPortConflict, notifyPortConflict } from './portConflict.ts';
 import { hasSelectedDisk, readConfiguredPlace } from './settings.ts';
@@ -56,7 +55,6 @@ export class LocalCluster implements vscode.Disposable {
   readonly #log: vscode.LogOutputChannel;
   readonly #embedded: EmbeddedCluster;
   readonly #storageWarnings: StorageWarnings;
-  readonly #evictionNotifier = new EvictionNotifier();
   readonly #listSavedClusters: LocalClusterDependencies['listSavedClusters'];
   readonly #lifecycle: ClusterLifecycle;
   readonly #connectionChanged = new vscode.EventEmitter<void>();
@@ -371,7 +369,6 @@ export class LocalCluster implements vscode.Disposable {
   /** Opens or closes the connection to match the status, and notifies the listeners. */
   #update({ reconnects = false } = {}): void {
     const status = this.status;
-    this.#evictionNotifier.update(status);
     const security = status.kind === 'running' ? this.#security.internalClient : this.#attachClient;
     const profile = localProfile(status, security, this.#listSavedClusters);
     const key = getConnectionKey(profile);

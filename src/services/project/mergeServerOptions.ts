@@ -20,6 +20,7 @@ export interface ExplicitOptions extends Pick<ServerOptions, PassedOption> {
   readonly defaultPartitions?: number | undefined;
   readonly defaultReplicationFactor?: number | undefined;
   readonly memoryLimitMebibytes?: number | undefined;
+  readonly diskLimitMebibytes?: number | undefined;
   readonly security?: ListenerSecurity | undefined;
   readonly configs?: ConfigValues | undefined;
   readonly topics?: readonly ExplicitTopic[] | undefined;

@@ -5,7 +5,6 @@
  */
 
 import type { ListCompleteness } from '../../base/kafka/completeness.ts';
-import type { TrimmedTopic } from '../../base/kafka/limitStatus.ts';
 import type { ClusterUpdate } from './cluster/clusterProtocol.ts';
 import type { ClusterRequest } from './cluster/clusterRequests.ts';
 import type { ComparisonRequest, ComparisonUpdate } from './comparison/comparisonProtocol.ts';
@@ -126,7 +125,6 @@ export type FrameUpdate =
   | {
       readonly type: 'headerNotices';
       readonly notices: readonly HeaderNotice[];
-      readonly lossyTopics: readonly TrimmedTopic[];
     }
   | { readonly type: 'error'; readonly error: DashboardError | null };
 

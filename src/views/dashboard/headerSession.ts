@@ -1,16 +1,16 @@
-/** Reports the conditions of an Eddy cluster that several views show: header notices and lost messages. */
-import type { LimitStatus } from '../../base/kafka/limitStatus.ts';
+/** Reports the conditions of an Eddy cluster that every view shows. */
+import type { FullCluster } from '../../base/kafka/limitStatus.ts';
 import type { Fault, NodeStatus } from '../../cluster/server/control.ts';
 import type { NodeControl, ServiceStatus } from '../../services/clusters/embedded/clusterControl.ts';
 import type { DashboardFrame, ViewSession } from './viewSession.ts';
 
 /** The page words each kind in `webview/frame/headerNotices.ts`. */
-export type HeaderNotice = FaultNotice | WritesNotice;
+export type HeaderNotice = FaultNotice | FullNotice;
 
-/** The limit slows or rejects writes. */
-interface WritesNotice {
-  readonly kind: 'writes';
-  readonly status: LimitStatus;
+/** The cluster rejects writes. */
+interface FullNotice {
+  readonly kind: 'full';
+  readonly full: FullCluster;
 }
 
 export interface FaultNotice {
@@ -56,20 +56,17 @@ export class HeaderSession implements ViewSession {
 
   #post(): void {
     const status = this.#deps.control();
-    const lossyTopics = status?.memory?.trimmedTopics?.filter(({ losses = [] }) => losses.length > 0) ?? [];
-    this.#frame.postIfChanged({ type: 'headerNotices', notices: listNotices(status), lossyTopics });
+    this.#frame.postIfChanged({ type: 'headerNotices', notices: listNotices(status) });
   }
 }
 
 function listNotices(status: ServiceStatus | undefined): readonly HeaderNotice[] {
   if (status === undefined) return [];
-  return [findLimitedWrites(status), findFaults(status)].filter((notice) => notice !== undefined);
+  return [findFullCluster(status), findFaults(status)].filter((notice) => notice !== undefined);
 }
 
-function findLimitedWrites({ memory }: ServiceStatus): WritesNotice | undefined {
-  const { limitBytes = 0, throttledTopics = [], rejectionReasons = [] } = memory ?? {};
-  if (throttledTopics.length === 0 && rejectionReasons.length === 0) return undefined;
-  return { kind: 'writes', status: { limitBytes, throttledTopics, rejectionReasons } };
+function findFullCluster({ memory }: ServiceStatus): FullNotice | undefined {
+  return memory?.full && { kind: 'full', full: memory.full };
 }
 
 function findFaults({ nodes, schemaRegistry }: ServiceStatus): FaultNotice | undefined {

@@ -267,7 +267,6 @@ function clusterChildren(
         unreachableBrokers: new Set(
           cluster.brokers.flatMap(({ id, unreachable }) => (unreachable ? [id] : [])),
         ),
-        memory: state.remote === undefined ? getServiceStatus(state.status).memory : undefined,
         streamsTopics: state.streamsTopics,
         viewOptions: state.viewOptions,
         configs: (owner) => state.configs(owner),

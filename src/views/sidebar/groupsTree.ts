@@ -7,14 +7,12 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { isDeniedGroup } from '../../client/assessLists.ts';
 import { describeNotableStatus } from '../../cluster/diagnosis/progress/describeProgress.ts';
 import { compareProgress } from '../../cluster/diagnosis/progress/summarizeProgress.ts';
-import { getServiceStatus } from '../../services/clusters/embedded/clusterStatus.ts';
 import type { PolledGroup } from '../../services/clusters/live/clusterSnapshot.ts';
 import { sortLeftoversLast } from '../../services/clusters/live/sortLeftoversLast.ts';
 import type { ExplorerState } from './clusterTree.ts';
 import { markFindings } from './findingItems.ts';
 import { groupNode } from './groupItems.ts';
 import { asOfText, joinLabels } from './labels.ts';
-import { markLostMessages } from './limitNodes.ts';
 import { dimNode, emptyListNodes, markGroupAge, noticeNode, pollFailureText, retryNode } from './notices.ts';
 import { moreNodes, rowCountText } from './pagingItems.ts';
 import { shortenRows } from './shortenRows.ts';
@@ -38,10 +36,7 @@ export function groupsTree(
     failure,
     viewOptions,
     diagnosis,
-    status,
-    remote,
-  }: Pick<ExplorerState, 'snapshot' | 'failure' | 'viewOptions' | 'diagnosis'> &
-    Partial<Pick<ExplorerState, 'status' | 'remote'>>,
+  }: Pick<ExplorerState, 'snapshot' | 'failure' | 'viewOptions' | 'diagnosis'>,
   l10n: FormattingLocalizer,
   listCodeGroups: () => readonly string[] = () => [],
 ): GroupsTree {
@@ -56,12 +51,8 @@ export function groupsTree(
     sortLeftoversLast(listed, at, listCodeGroups),
   );
   const { visible, folded } = arranged;
-  const limitStatus = status && remote === undefined ? getServiceStatus(status).memory : undefined;
   const createRows = (listed: readonly PolledGroup[]): readonly TreeNode[] => {
-    const groupRows = listed.map((group) => {
-      const row = markLostMessages(groupNode(group, l10n), group.groupId, limitStatus, l10n);
-      return markGroupAge(row, snapshot, group, l10n);
-    });
+    const groupRows = listed.map((group) => markGroupAge(groupNode(group, l10n), snapshot, group, l10n));
     return shortenRows(markFindings(groupRows, diagnosis.findings, l10n), viewOptions.layout);
   };
   const rows = [

@@ -4,7 +4,6 @@
  */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import type { LimitStatus } from '../../base/kafka/limitStatus.ts';
 import { partitionKey, toPartitionKey } from '../../base/kafka/topicPartition.ts';
 import type { PartitionReassignmentInfo } from '../../client/adminService.ts';
 import { type GroupOfTopic, groupsByTopic } from '../../client/groups/groupsOfTopic.ts';
@@ -26,7 +25,6 @@ import {
   shortProgressTexts,
 } from './lagLabels.ts';
 import { markGroupWarning } from './markGroupWarning.ts';
-import { markTrimmedTopic } from './markTrimmedTopic.ts';
 import {
   type CountedPartition,
   explainGaps,
@@ -64,8 +62,6 @@ export interface TopicsInput {
   readonly blockedPartitions: readonly BlockedPartition[];
   /** The IDs of unreachable brokers. The metadata may still list them as leaders. */
   readonly unreachableBrokers: ReadonlySet<number>;
-  /** Undefined unless this window runs the cluster. */
-  readonly memory: LimitStatus | undefined;
   readonly streamsTopics: StreamsTopics;
   readonly viewOptions: TreeViewOptions;
   /** True if the project neither follows nor configures a naming convention. */
@@ -87,7 +83,7 @@ export function topicsNode(input: TopicsInput, l10n: FormattingLocalizer): TreeN
   const moves = new Map(input.moves.map((move) => [toPartitionKey(move), move]));
   const rows = visible.map((topic) => {
     const row = topicNode(topic, { ...input, offsets, groups, moves }, l10n);
-    const marked = markTrimmedTopic(markGroupWarning(row, groups, l10n), input.memory, l10n);
+    const marked = markGroupWarning(row, groups, l10n);
     return markAge(marked, input.times, input.times.offsetsAt?.get(topic.name), l10n);
   });
   const foldedRows = foldStreamsTopics(rows, input.streamsTopics, input.viewOptions, l10n);

@@ -1,6 +1,6 @@
 /**
  * Tracks which records may be missing at the start of a log. A record may be missing only if a client
- * requested its deletion or the cluster's memory limit removed it.
+ * requested its deletion or retention removed it.
  */
 import type { ClusterInspector } from './clusterInspector.ts';
 import { check } from './safetyViolation.ts';
@@ -16,13 +16,13 @@ interface PartitionDeletion {
 
 export class DeletionTracker {
   readonly #inspector: ClusterInspector;
-  readonly #hasMemoryLimit: boolean;
+  readonly #hasRetention: boolean;
   readonly #deletions = new Map<string, PartitionDeletion>();
 
-  /** @param hasMemoryLimit Whether the cluster drops records by itself, by advancing log start offsets. */
-  constructor(inspector: ClusterInspector, hasMemoryLimit: boolean) {
+  /** @param hasRetention Whether the topics have a `retention.bytes` that advances log start offsets. */
+  constructor(inspector: ClusterInspector, hasRetention: boolean) {
     this.#inspector = inspector;
-    this.#hasMemoryLimit = hasMemoryLimit;
+    this.#hasRetention = hasRetention;
   }
 
   get acknowledgedDeletions(): number {
@@ -50,7 +50,7 @@ export class DeletionTracker {
   mayBeDeleted(nodeId: number, topic: string, partition: number, offset: number): boolean {
     if (offset < (this.#deletions.get(`${topic}-${partition}`)?.requested ?? 0)) return true;
     return (
-      this.#hasMemoryLimit && offset < (this.#inspector.log(nodeId, topic, partition)?.logStartOffset ?? 0)
+      this.#hasRetention && offset < (this.#inspector.log(nodeId, topic, partition)?.logStartOffset ?? 0)
     );
   }
 

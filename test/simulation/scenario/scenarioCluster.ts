@@ -72,7 +72,7 @@ export class ScenarioCluster {
       endpoints: Array.from({ length: nodes }, (_, index) => ({ host: '127.0.0.1', port: 9092 + index })),
       configs: new BrokerConfigs({ 'offsets.topic.num.partitions': '1', ...configs }),
       now: startMs,
-      memoryLimitBytes,
+      limits: { memoryLimitBytes },
       random: seededRandom(seed),
       network: this.network,
       messageSerializer: serializingCarrier,

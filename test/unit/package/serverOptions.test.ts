@@ -1,6 +1,5 @@
 /** The validation and the defaults of the options of `startCluster`. */
 import assert from 'node:assert/strict';
-import { getLimitMebibytes } from '../../../src/base/kafka/messageLimit.ts';
 import type { ClusterOptions } from '../../../src/package/index.d.cts';
 import { parseClusterOptions } from '../../../src/package/serverOptions.ts';
 
@@ -12,6 +11,7 @@ describe('parseClusterOptions', () => {
       defaultPartitions: 3,
       defaultReplicationFactor: 3,
       memoryLimitMebibytes: 1024,
+      diskLimitMebibytes: undefined,
       topics: [],
     });
   });
@@ -60,18 +60,10 @@ describe('parseClusterOptions', () => {
 });
 
 describe('the diskLimit option', () => {
-  it('defaults to 10 GiB, whatever the memory limit is', () => {
-    const limits = [{}, { memoryLimit: 64 }, { memoryLimit: 64, diskLimit: 128 }].map((options) =>
-      getLimitMebibytes({
-        memoryLimitMebibytes: 64,
-        storage: parseClusterOptions({ dataDirectory: 'data', ...options }).storage,
-      }),
-    );
-    assert.deepEqual(limits, [10_240, 10_240, 128]);
-  });
-
-  it('requires a directory and at least 16 MiB', () => {
-    assert.throws(() => parseClusterOptions({ diskLimit: 64 }), /requires dataDirectory/);
-    assert.throws(() => parseClusterOptions({ dataDirectory: 'data', diskLimit: 15 }), /16 or more/);
+  it('is at least 16 MiB, or 0 for a temporary cluster', () => {
+    assert.equal(parseClusterOptions({ diskLimit: 64 }).diskLimitMebibytes, 64);
+    assert.equal(parseClusterOptions({ diskLimit: 0 }).diskLimitMebibytes, 0);
+    assert.throws(() => parseClusterOptions({ diskLimit: 15 }), /16 or more/);
+    assert.throws(() => parseClusterOptions({ dataDirectory: 'data', diskLimit: 0 }), /16 or more/);
   });
 });

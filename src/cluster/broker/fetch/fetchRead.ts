@@ -214,7 +214,7 @@ export class FetchRead {
   }
 
   #maxResponseBytes({ log }: Partition, maxBytes: number): number {
-    if (this.#isFollower || log.source === undefined) return maxBytes;
+    if (this.#isFollower || log.cache === undefined) return maxBytes;
     return Math.min(maxBytes, maxDiskResponseBytes + Math.max(0, this.#request.minBytes));
   }
 

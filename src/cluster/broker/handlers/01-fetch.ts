@@ -41,8 +41,6 @@ export const fetch = handler({
     }
     const { session } = openResult;
     const { epoch } = session;
-    if (session.replicaId < 0)
-      broker.consumerFetches.record(context, request, broker.image, broker.timers.now);
     const read = new FetchRead(broker, request, session, {
       maxBytes: Math.min(request.maxBytes, broker.quotaManager.maxBurstBytes(context)),
       includesLeaderHints: context.apiVersion >= leaderHintVersion,

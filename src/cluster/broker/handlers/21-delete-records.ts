@@ -83,6 +83,7 @@ function deleteBefore(broker: Broker, name: string, partitionIndex: number, offs
   const requiredOffset = offset === highWatermarkOffset ? partition.highWatermark : offset;
   const deleteError = partition.deleteRecordsBefore(requiredOffset);
   if (deleteError !== errorCodes.NONE) return fail(deleteError);
+  broker.limit.onMessagesRemoved();
   const { lowWatermark } = partition;
   return { partitionIndex, lowWatermark, errorCode: errorCodes.NONE, pending: { partition, requiredOffset } };
 }

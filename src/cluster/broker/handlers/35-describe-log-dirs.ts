@@ -1,7 +1,7 @@
 /**
  * DescribeLogDirs: returns the sizes of this node's logs. Each node has one log directory. The reported
- * capacity of the directory (KIP-827) is the memory limit or disk limit that all nodes share. Its usable
- * space ends where the cluster starts to delete messages.
+ * capacity of the directory (KIP-827) is the sum of the limits that all nodes share. Its usable space ends
+ * where the cluster is full.
  */
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import { describeLogDirsApi } from '../../../formats/protocol/messages/describeLogDirs.ts';
@@ -32,8 +32,8 @@ export const describeLogDirs = handler({
 });
 
 function describeDirectory(broker: Broker, partitions: readonly Partition[]): Directory {
-  const usableBytes = broker.memoryLimit.measureUsableBytes();
-  const { limitBytes } = broker.memoryLimit.usage;
+  const usableBytes = broker.limit.getRoomBytes();
+  const limitBytes = broker.limit.capacityBytes;
   const isLimited = limitBytes < Number.POSITIVE_INFINITY;
   const byTopic = new Map<string, Partition[]>();
   for (const partition of partitions) {

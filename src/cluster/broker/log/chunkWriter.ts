@@ -7,7 +7,7 @@ import type { LogMemory } from './logMemory.ts';
 
 const firstChunkBytes = 1024;
 const maxChunkBytes = 1024 * 1024;
-/** Trimming frees only whole chunks, so a chunk has at most this fraction of its log's size. */
+/** Retention frees only whole chunks, so a chunk has at most this fraction of its log's size. */
 const maxChunkRatio = 1 / 8;
 /**
  * A batch of at least this size gets its own chunk, because it could leave too much of a shared chunk unused.

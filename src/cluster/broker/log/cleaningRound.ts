@@ -4,7 +4,7 @@
  * without the older records of those keys.
  *
  * The work is split into small steps so that a large log does not block the broker. Between steps, the log is
- * consistent and can be read and appended to. A truncation, cut or repair of the log ends the round.
+ * consistent and can be read and appended to. A truncation or a repair of the log ends the round.
  */
 import {
   isControl,
@@ -16,6 +16,7 @@ import { ChunkWriter } from './chunkWriter.ts';
 import { type CleanableRange, sumSizeBytes } from './cleanableRange.ts';
 import { type CleaningRules, cleanBatch, tryDecodeRecords } from './cleanBatch.ts';
 import { CleanedTransactionMetadata } from './cleanedTransactionMetadata.ts';
+import { FileSegment } from './fileSegment.ts';
 import type { Log } from './log.ts';
 import { LogMemory } from './logMemory.ts';
 import { OffsetMap } from './offsetMap.ts';
@@ -47,6 +48,7 @@ export class CleaningRound {
   readonly #maxKeys: number;
   readonly #otherLogs: readonly Log[];
   #bytesLeft = stepBytes;
+  #isUrgent = false;
   #freedBytes = 0;
   #deleteHorizonMs: number | undefined;
 
@@ -60,17 +62,21 @@ export class CleaningRound {
     this.#range = range;
     this.#now = now;
     this.#maxKeys = maxKeys;
-    this.#otherLogs = replicaLogs.filter((other) => other !== log && other.source === undefined);
+    this.#otherLogs = replicaLogs.filter((other) => other !== log);
     this.#initialRewindCount = log.cleaner.rewindCount;
     this.#work = this.#clean();
   }
 
-  /** Runs one step. Returns true if more work remains, which can depend on pending writes. */
-  step(): boolean {
+  /**
+   * Runs one step. Returns true if more work remains, which can depend on pending writes.
+   * @param isUrgent if true, the step does not wait for the `CompactionThrottle`
+   */
+  step(isUrgent = false): boolean {
     const { configs, cleaner } = this.#log;
     if (!configs.cleanupPolicy.includes('compact') || cleaner.rewindCount !== this.#initialRewindCount)
       return false;
-    if (this.#log.source?.cache.hasBacklog) return true;
+    if (this.#log.cache?.hasBacklog) return true;
+    this.#isUrgent = isUrgent;
     return this.#work.next().done !== true;
   }
 
@@ -96,7 +102,7 @@ export class CleaningRound {
       const cleaned = yield* this.#cleanGroup(group, transactions, rules);
       // The checkpoint is written together with the last group.
       const willWrite = cleaned !== undefined || group === groups.at(-1);
-      if (willWrite && throttle !== undefined) yield* throttle.wait();
+      if (willWrite && throttle !== undefined) yield* throttle.wait(() => this.#isUrgent);
       // Any read can start a repair, which can add records that are not in the offset map.
       if (log.cleaner.rewindCount !== this.#initialRewindCount) return;
       if (cleaned === undefined) continue;
@@ -117,8 +123,8 @@ export class CleaningRound {
   /** Maps each key in the dirty range to its last offset. Stops early if the map is full. */
   *#buildOffsetMap(): Generator<void, OffsetMap, void> {
     const { firstDirtyOffset, upperBound } = this.#range;
-    const { host, producers, source } = this.#log;
-    const map = new OffsetMap(this.#maxKeys, source === undefined ? undefined : maxFileLogMapBytes);
+    const { host, producers, cache } = this.#log;
+    const map = new OffsetMap(this.#maxKeys, cache === undefined ? undefined : maxFileLogMapBytes);
     const transactions = new CleanedTransactionMetadata(
       producers.abortedTransactions(firstDirtyOffset, upperBound),
     );
@@ -157,7 +163,8 @@ export class CleaningRound {
     if (first === undefined || last === undefined) return undefined;
     // Track the new segment's memory separately, because the round can be cancelled at any step. The memory
     // counts as log memory only after the segment is added to the log.
-    const scratchMemory = new LogMemory({ isTransient: this.#log.source !== undefined });
+    const isFile = first instanceof FileSegment;
+    const scratchMemory = new LogMemory({ isTransient: isFile });
     const chunks = new ChunkWriter(scratchMemory);
     const cleaned = new Segment(first.baseOffset, first.createdMs, scratchMemory);
     let isChanged = group.length > 1;
@@ -175,7 +182,8 @@ export class CleaningRound {
     cleaned.nextOffset = last.nextOffset;
     cleaned.lastModifiedMs = last.lastModifiedMs;
     this.#freedBytes += sumSizeBytes(group) - cleaned.sizeBytes;
-    return isChanged ? yield* this.#shareBatches(cleaned) : undefined;
+    if (!isChanged) return undefined;
+    return isFile ? cleaned : yield* this.#shareBatches(cleaned);
   }
 
   /** Uses the buffers of a compacted replica. Otherwise, compaction could multiply the memory. */
@@ -235,8 +243,11 @@ function groupSegments(segments: readonly LogSegment[], log: Log): readonly (rea
     // The recovery of an interrupted merge requires that no file overlaps the log's last segment.
     const group = segment === log.segments.at(-1) ? undefined : groups.at(-1);
     const offsetsFit = segment.nextOffset - 1 - (group?.[0]?.baseOffset ?? 0) <= maxRelativeOffset;
+    // A merge must not move messages between the memory and the disk, which have separate limits.
+    const isSameKind = group?.[0] instanceof FileSegment === segment instanceof FileSegment;
     if (
       group !== undefined &&
+      isSameKind &&
       bytes + segment.sizeBytes <= maxSegmentBytes(segment, log.configs) &&
       offsetsFit
     ) {

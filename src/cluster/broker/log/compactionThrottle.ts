@@ -18,10 +18,12 @@ export class CompactionThrottle {
   /**
    * Yields until the caller may write. The longest wait ends first, so a busy broker cannot starve another.
    * There is no list of callers, because a round can be abandoned at any step.
+   * @param isUrgent ends the wait
    */
-  *wait(): Generator<void, void, void> {
+  *wait(isUrgent: () => boolean): Generator<void, void, void> {
     let stepCount = 0;
     while (this.#progress.writtenCount < this.#position || stepCount < this.#longestWait) {
+      if (isUrgent()) break;
       stepCount += 1;
       this.#longestWait = Math.max(this.#longestWait, stepCount);
       yield;

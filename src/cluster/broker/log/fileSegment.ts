@@ -16,7 +16,7 @@ import {
   type SegmentReadResult,
   segmentParts,
 } from './segment.ts';
-import type { Generation, SegmentCache } from './segmentCache.ts';
+import { countBuffer, type Generation, type SegmentCache } from './segmentCache.ts';
 import { type Block, computeBlockChecksum, SegmentSummary } from './segmentSummary.ts';
 
 /** Recovery, repair and compaction hold a whole segment in memory, so this overrides `segment.bytes`. */
@@ -128,10 +128,11 @@ export class FileSegment implements LogSegment {
     let part = this.#recent.at(-1);
     if (part === undefined || generation !== this.#generation) {
       part = new Segment(this.#endOfBatches, 0, cache.memory);
+      part.allowReuse();
       this.#addRecent(part, generation);
     }
     part.append(view, position);
-    generation.sizeBytes += readBatchSize(view, position);
+    countBuffer(generation, view.buffer);
     this.#summary.add(view, position, cache.blockBytes);
     this.nextOffset = part.nextOffset;
     this.hasSummaryFile = false;
@@ -308,6 +309,7 @@ export class FileSegment implements LogSegment {
       return undefined;
     }
     const part = new Segment(block.baseOffset, 0, cache.memory);
+    part.allowReuse();
     for (const position of batchPositions(bytes)) part.append(bytes, position);
     cache.addBlock(block, part);
     return part;
@@ -326,7 +328,7 @@ export class FileSegment implements LogSegment {
   #addRecent(part: Segment, generation: Generation): void {
     this.#recent.push(part);
     this.#generation = generation;
-    generation.sizeBytes += part.sizeBytes;
+    for (const buffer of part.buffers) countBuffer(generation, buffer);
     generation.releases.push(() => {
       // A truncation or a repair may already have removed the part.
       if (this.#recent[0] === part) this.#recent.shift()?.release();

@@ -14,13 +14,15 @@ import {
 } from '../../../formats/protocol/recordBatch.ts';
 import type { RemovalCause } from '../../removalCause.ts';
 import { assert } from '../assert.ts';
+import type { Overflow } from '../limit/overflow.ts';
 import type { AbortedTransaction } from './abortedTransactions.ts';
 import { appendProduced } from './appendProduced.ts';
 import type { AppendResult } from './appendResult.ts';
 import type { BufferLease } from './bufferLease.ts';
 import { ChunkWriter } from './chunkWriter.ts';
+import { sumSizeBytes } from './cleanableRange.ts';
 import { CleanerState } from './cleanerState.ts';
-import { FileSegment, type SegmentSource } from './fileSegment.ts';
+import type { FileSegment, SegmentSource } from './fileSegment.ts';
 import { LeaderEpochCache } from './leaderEpochCache.ts';
 import type { LogConfig } from './logConfig.ts';
 import type { LogFiles } from './logFiles.ts';
@@ -30,19 +32,19 @@ import { findMaxTimestamp, findTimestamp, type TimestampedOffset } from './offse
 import { ProducerState } from './producerState.ts';
 import { findSegmentIndex, type LogReadResult, readLog } from './readLog.ts';
 import { countExpiredSegments, getExpiryCause } from './retention.ts';
-import { rollJitterMs, shouldRoll } from './rolling.ts';
-import { type LogSegment, Segment } from './segment.ts';
-import type { SegmentCutter } from './segmentCutter.ts';
+import { shouldRoll } from './rolling.ts';
+import type { LogSegment, Segment } from './segment.ts';
+import type { SegmentCache } from './segmentCache.ts';
+import { belongsInFile, createSegment, isFileSegment, moveToFile } from './segmentPlacement.ts';
 import type { AppendOrigin } from './validateRecords.ts';
-
-const maxPendingRolls = 32;
 
 export class Log {
   readonly epochs: LeaderEpochCache;
   readonly cleaner: CleanerState;
   readonly host: LogHost;
-  /** Undefined if all batches are in memory. */
+  /** Undefined unless the cluster is stored. */
   readonly source: SegmentSource | undefined;
+  readonly overflow: Overflow | undefined;
   #configs: LogConfig;
   #files: LogFiles | undefined;
   /**
@@ -58,15 +60,15 @@ export class Log {
   #logStartOffset: number;
   #logEndOffset: number;
   #sizeBytes = 0;
+  #hasOverflowSegments = false;
   #truncationCount = 0;
   #isLastSegmentClosed = false;
-  /** The offsets from `rollAt` that the log has not reached yet. */
-  #rollOffsets: number[] | undefined;
 
   constructor(options: LogOptions) {
     const { configs, startOffset = 0, host = new LogHost(), files, recovered } = options;
     this.host = host;
     this.source = options.source;
+    this.overflow = options.overflow;
     this.#configs = configs;
     this.#logStartOffset = startOffset;
     this.#logEndOffset = recovered?.logEndOffset ?? startOffset;
@@ -96,6 +98,22 @@ export class Log {
 
   get sizeBytes(): number {
     return this.#sizeBytes;
+  }
+
+  /** The part of `sizeBytes` that is in files. */
+  get fileBytes(): number {
+    if (this.source !== undefined) return this.#sizeBytes;
+    return this.#hasOverflowSegments ? sumSizeBytes(this.#segments.filter(isFileSegment)) : 0;
+  }
+
+  /** Undefined if all batches are in memory. */
+  get cache(): SegmentCache | undefined {
+    return this.#hasOverflowSegments ? this.overflow?.cache : this.source?.cache;
+  }
+
+  /** True if the next batch that this log copies goes to a file. */
+  get appendsToFile(): boolean {
+    return this.source !== undefined || this.overflow?.takesNextBatch(this.activeSegment) === true;
   }
 
   /** The offset at which compaction resumes (Kafka's cleaner-offset-checkpoint). */
@@ -254,38 +272,14 @@ export class Log {
       this.#chunks?.release();
       if (dropped.length > 0) this.#files?.emptied(this.#logEndOffset);
     }
+    if (dropped.length > 0) this.#updateSize();
     for (const segment of dropped) {
-      this.#sizeBytes -= segment.sizeBytes;
       segment.release();
       this.#files?.removed(segment);
     }
     this.#files?.startMoved(offset, this.#segments);
     this.epochs.truncateFromStart(offset);
     this.#producers?.onLogStartOffset(offset);
-  }
-
-  /** Advances the log start offset, and also frees the deleted batches of the segment that contains it. */
-  cutBefore(offset: number, cutter: SegmentCutter): void {
-    const segment = this.#segments[findSegmentIndex(this.#segments, offset)];
-    if (segment !== undefined) this.advanceLogStartOffset(Math.min(offset, segment.baseOffset));
-    const rest = segment && cutter.cut(segment, offset, this.host.memory);
-    if (segment !== undefined && rest !== undefined) {
-      const replacement = this.source === undefined ? rest : FileSegment.fromUnwritten(rest, this.source);
-      this.#segments = this.#segments.with(this.#segments.indexOf(segment), replacement);
-      segment.release();
-      // A running round would find no batches in the old segment, and mark the rest as compacted.
-      this.cleaner.rewind(this.firstDirtyOffset, this);
-      this.#files?.cut(segment, replacement);
-      if (replacement !== this.activeSegment) this.#files?.closed(replacement);
-      this.#updateSize();
-    }
-    this.advanceLogStartOffset(offset);
-  }
-
-  /** Starts a new segment with the batch at `offset`, which a follower may receive much later. */
-  rollAt(offset: number): void {
-    const pending = this.#rollOffsets?.filter((other) => other >= this.#logEndOffset && other < offset) ?? [];
-    this.#rollOffsets = [...pending.slice(-maxPendingRolls), offset];
   }
 
   /**
@@ -306,7 +300,7 @@ export class Log {
     const next = this.#segments[first + replaced.length];
     assert(replaced.at(-1) !== this.activeSegment, 'The active segment is never replaced');
     cleaned.transferTo(this.host.memory);
-    const replacement = this.source === undefined ? cleaned : FileSegment.fromUnwritten(cleaned, this.source);
+    const replacement = replaced.some(isFileSegment) ? moveToFile(this, cleaned) : cleaned;
     this.#segments = this.#segments.toSpliced(first, replaced.length, replacement);
     for (const segment of replaced) segment.release();
     this.#files?.replaced(replaced, replacement);
@@ -393,20 +387,23 @@ export class Log {
   }
 
   #chunkWriter(): ChunkWriter {
-    if (this.source !== undefined) return this.source.cache.chunkWriter(this);
+    const cache = this.appendsToFile ? (this.source ?? this.overflow)?.cache : undefined;
+    if (cache !== undefined) return cache.chunkWriter(this);
     this.#chunks ??= new ChunkWriter(this.host.memory);
     return this.#chunks;
   }
 
   #updateSize(): void {
-    this.#sizeBytes = this.#segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
+    this.#sizeBytes = sumSizeBytes(this.#segments);
+    this.#hasOverflowSegments = this.overflow !== undefined && this.#segments.some(isFileSegment);
   }
 
   #maybeRoll(view: Buffer, position: number, baseOffset: number): LogSegment {
-    const { now, memory, random } = this.host;
-    const isRollRequested = this.#rollOffsets?.includes(baseOffset) === true;
+    const { now } = this.host;
     const active = this.activeSegment;
-    if (active !== undefined && !isRollRequested && !shouldRoll(active, view, position, this.#configs, now)) {
+    const isFile = belongsInFile(this, view);
+    const isOtherKind = active !== undefined && active.sizeBytes > 0 && isFileSegment(active) !== isFile;
+    if (active !== undefined && !isOtherKind && !shouldRoll(active, view, position, this.#configs, now)) {
       active.lastModifiedMs = now;
       return active;
     }
@@ -415,11 +412,9 @@ export class Log {
     // The first segment starts at the end offset of the empty log, even if compaction left a gap there.
     const segmentBaseOffset =
       this.#segments.length === 0 ? Math.min(baseOffset, this.#logEndOffset) : baseOffset;
-    const jitterMs = rollJitterMs(this.#configs, random);
-    const segment =
-      this.source === undefined
-        ? new Segment(segmentBaseOffset, now, memory, jitterMs)
-        : new FileSegment(segmentBaseOffset, now, this.source, jitterMs);
+    const segment = createSegment(this, segmentBaseOffset, isFile);
+    if (isFile) this.#chunks?.release();
+    this.#hasOverflowSegments ||= isFile && this.overflow !== undefined;
     this.#segments = this.#segments.concat(segment);
     return segment;
   }

@@ -74,8 +74,3 @@ export const defaultLogConfig: LogConfig = {
 export function maxSegmentMs({ cleanupPolicy, segmentMs, maxCompactionLagMs }: LogConfig): number {
   return cleanupPolicy.includes('compact') ? Math.min(maxCompactionLagMs, segmentMs) : segmentMs;
 }
-
-/** Returns true if no age or size deletes a message. That includes a topic that is only compacted. */
-export function hasUnlimitedRetention({ cleanupPolicy, retentionMs, retentionBytes }: LogConfig): boolean {
-  return !cleanupPolicy.includes('delete') || (retentionMs < 0 && retentionBytes < 0);
-}

@@ -14,8 +14,6 @@ export interface LogFiles {
   /** A segment was truncated to its current `sizeBytes`, which is greater than 0. */
   truncated(segment: LogSegment): void;
   removed(segment: LogSegment): void;
-  /** Trimming replaced the first segment with its newer part, which has a higher base offset. */
-  cut(segment: LogSegment, rest: LogSegment): void;
   /** Compaction or a repair replaced adjacent segments with one that has the same base offset. */
   replaced(oldSegments: readonly LogSegment[], cleaned: LogSegment): void;
   /**

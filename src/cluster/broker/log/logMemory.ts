@@ -29,6 +29,10 @@ export class LogMemory {
     return this.#heldBytes;
   }
 
+  holds(buffer: ArrayBufferLike): boolean {
+    return this.#refCounts.has(buffer);
+  }
+
   /**
    * Allocates a buffer outside of Node's pool, which would keep other buffers alive.
    *

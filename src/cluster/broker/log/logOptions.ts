@@ -1,5 +1,6 @@
 /** The options for creating a log. */
 
+import type { Overflow } from '../limit/overflow.ts';
 import type { CleanerProgress } from './cleanerState.ts';
 import type { SegmentSource } from './fileSegment.ts';
 import type { EpochEntry } from './leaderEpochCache.ts';
@@ -15,8 +16,10 @@ export interface LogOptions {
   readonly host?: LogHost;
   /** Persists every change. If omitted, the log exists only in memory. */
   readonly files?: LogFiles;
-  /** Reads the files. If omitted, all batches stay in memory. */
+  /** Reads the files of a stored log. */
   readonly source?: SegmentSource | undefined;
+  /** Takes the batches of a temporary log that exceed the memory limit. */
+  readonly overflow?: Overflow | undefined;
   /** The contents recovered from disk, readable from `startOffset`. */
   readonly recovered?: RecoveredLog;
 }

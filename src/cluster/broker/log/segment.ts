@@ -38,7 +38,7 @@ export interface SegmentReadResult {
 }
 
 /** A segment of any log: a `Segment` in memory, or a `FileSegment`. */
-export interface LogSegment extends Omit<Segment, 'transferTo' | 'preventReuse'> {
+export interface LogSegment extends Omit<Segment, 'transferTo' | 'allowReuse' | 'preventReuse'> {
   /** See `Segment.read`. With a lease, the views are valid only until it is released. */
   read(
     offset: number,
@@ -74,7 +74,7 @@ export class Segment {
   readonly #index = new BatchIndex();
   #memory: LogMemory;
   #unindexedBytes = 0;
-  #allowsReuse = true;
+  #allowsReuse = false;
   /** The last result of `find`. After an append, all followers and consumers look up the same offset. */
   #lastFound: { readonly offset: number; readonly location: BatchLocation } | undefined;
 
@@ -232,6 +232,11 @@ export class Segment {
   transferTo(memory: LogMemory): void {
     for (const { bytes } of this.#extents) memory.retain(bytes.buffer);
     this.#memory = memory;
+  }
+
+  /** Returns the buffers to the pool at the release. Each reader then needs a lease, or `preventReuse`. */
+  allowReuse(): void {
+    this.#allowsReuse = true;
   }
 
   /** Keeps all views and locations valid after the release, even if the buffers are from the pool. */

@@ -6,6 +6,7 @@
  * its batches have been written. A read therefore never depends on a pending file operation.
  */
 import { ChunkWriter } from './chunkWriter.ts';
+import { sumSizeBytes } from './cleanableRange.ts';
 import { CompactionThrottle } from './compactionThrottle.ts';
 import type { LogMemory } from './logMemory.ts';
 import type { Segment } from './segment.ts';
@@ -14,15 +15,20 @@ import type { WriteProgress } from './writeProgress.ts';
 
 /** The batches that all logs have appended during one period. */
 export interface Generation {
-  /** Each replica counts, although replicas usually share their buffers. */
+  /** Replicas usually share their buffers, and then count once. */
+  readonly buffers: Set<ArrayBufferLike>;
+  /** The size of `buffers`. */
   sizeBytes: number;
   /** One callback for each segment with batches in this generation. */
   readonly releases: (() => void)[];
 }
 
 const maxBlockBytes = 256 * 1024;
-/** The cache has five equal shares: four generations, and the blocks. */
-const maxGenerations = 4;
+/** The blocks get this share of the cache, and the generations get the rest. */
+const blockRatio = 1 / 5;
+/** A generation has the same share, up to this size. */
+const maxGenerationBytes = 16 * 1024 * 1024;
+const maxUnwrittenGenerations = 4;
 const minCachedBlocks = 2;
 
 export class SegmentCache {
@@ -31,9 +37,11 @@ export class SegmentCache {
   readonly compactionThrottle: CompactionThrottle;
   /** The total size of the blocks that were ever read from files. */
   loadedBytes = 0;
-  readonly #shareBytes: number;
+  readonly #maxCachedBlockBytes: number;
+  readonly #generationBytes: number;
+  readonly #maxSealedBytes: number;
   readonly #progress: WriteProgress;
-  #current: Generation = { sizeBytes: 0, releases: [] };
+  #current = createGeneration();
   /** Oldest first. A generation is in the files once `operationCount` operations have been performed. */
   readonly #sealed: (Generation & { readonly operationCount: number })[] = [];
   #sealedBytes = 0;
@@ -46,18 +54,25 @@ export class SegmentCache {
     this.memory = memory;
     this.#progress = progress;
     this.compactionThrottle = new CompactionThrottle(progress);
-    this.#shareBytes = sizeBytes / (maxGenerations + 1);
-    this.blockBytes = Math.min(maxBlockBytes, this.#shareBytes / minCachedBlocks);
+    this.#maxCachedBlockBytes = sizeBytes * blockRatio;
+    this.#maxSealedBytes = sizeBytes - this.#maxCachedBlockBytes;
+    this.#generationBytes = Math.min(maxGenerationBytes, this.#maxCachedBlockBytes);
+    this.blockBytes = Math.min(maxBlockBytes, this.#maxCachedBlockBytes / minCachedBlocks);
   }
 
-  /** True while unwritten batches exceed the cache. Work that copies whole logs must wait. */
+  /** True while too many batches are unwritten. Work that copies whole logs must wait. */
   get hasBacklog(): boolean {
-    return this.#sealedBytes >= this.#shareBytes * maxGenerations;
+    const { writtenCount } = this.#progress;
+    const firstUnwritten =
+      this.#sealed.findLastIndex(({ operationCount }) => operationCount <= writtenCount) + 1;
+    return (
+      sumSizeBytes(this.#sealed.slice(firstUnwritten)) >= this.#generationBytes * maxUnwrittenGenerations
+    );
   }
 
   /** Returns the generation for new batches. The caller must queue their write before it calls this again. */
   openGeneration(): Generation {
-    if (this.#current.sizeBytes >= this.#shareBytes) this.trim();
+    if (this.#current.sizeBytes >= this.#generationBytes) this.trim();
     return this.#current;
   }
 
@@ -75,8 +90,8 @@ export class SegmentCache {
 
   /** Releases the written batches that exceed the cache. The host calls it when writes have finished. */
   trim(): void {
-    if (this.#current.sizeBytes >= this.#shareBytes) this.#seal();
-    while (this.hasBacklog) {
+    if (this.#current.sizeBytes >= this.#generationBytes) this.#seal();
+    while (this.#sealedBytes >= this.#maxSealedBytes) {
       const [oldest] = this.#sealed;
       if (oldest === undefined || oldest.operationCount > this.#progress.writtenCount) return;
       this.#sealed.shift();
@@ -97,7 +112,7 @@ export class SegmentCache {
   addBlock(block: Block, batches: Segment): void {
     this.#removeBlock(block);
     for (const oldest of this.#blocks.keys()) {
-      if (this.#cachedBlockBytes + batches.sizeBytes <= this.#shareBytes) break;
+      if (this.#cachedBlockBytes + batches.sizeBytes <= this.#maxCachedBlockBytes) break;
       this.#removeBlock(oldest);
     }
     this.#blocks.set(block, batches);
@@ -116,8 +131,18 @@ export class SegmentCache {
   #seal(): void {
     this.#sealed.push({ ...this.#current, operationCount: this.#progress.operationCount });
     this.#sealedBytes += this.#current.sizeBytes;
-    this.#current = { sizeBytes: 0, releases: [] };
+    this.#current = createGeneration();
     for (const writer of this.#chunkWriters.values()) writer.release();
     this.#chunkWriters.clear();
   }
+}
+
+export function countBuffer(generation: Generation, buffer: ArrayBufferLike): void {
+  if (generation.buffers.has(buffer)) return;
+  generation.buffers.add(buffer);
+  generation.sizeBytes += buffer.byteLength;
+}
+
+function createGeneration(): Generation {
+  return { buffers: new Set(), sizeBytes: 0, releases: [] };
 }

@@ -7,7 +7,6 @@ import type { PartitionRegistration, TopicImage } from '../controller/metadataIm
 import { type AppendResult, rejectedAppend } from '../log/appendResult.ts';
 import type { Log } from '../log/log.ts';
 import type { LogConfig } from '../log/logConfig.ts';
-import type { SegmentCutter } from '../log/segmentCutter.ts';
 import type { AppendRejection } from '../log/validateRecords.ts';
 import { partitionKey } from '../partitionKey.ts';
 import { FollowerState } from './followerState.ts';
@@ -304,12 +303,10 @@ export class Partition {
     return errorCodes.NONE;
   }
 
-  /** Deletes the committed records before `offset`, in any role. See `Log.cutBefore` for `cutter`. */
-  dropBefore(offset: number, cutter?: SegmentCutter): void {
+  /** Deletes the committed records before `offset`, in any role. */
+  dropBefore(offset: number): void {
     const previousLogStart = this.log.logStartOffset;
-    const endOffset = Math.min(offset, this.#highWatermark);
-    if (cutter === undefined) this.log.advanceLogStartOffset(endOffset);
-    else this.log.cutBefore(endOffset, cutter);
+    this.log.advanceLogStartOffset(Math.min(offset, this.#highWatermark));
     if (this.log.logStartOffset !== previousLogStart) this.#host.onChange(this);
   }
 

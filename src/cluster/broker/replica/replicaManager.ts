@@ -8,9 +8,9 @@ import { alterPartitionApi } from '../../../formats/protocol/messages/alterParti
 import type { Api, Decoded, Encodable } from '../../../formats/protocol/schema.ts';
 import { type MetadataImage, type TopicImage, topicResource } from '../controller/metadataImage.ts';
 import type { Disk } from '../disk.ts';
+import type { ClusterLimit } from '../limit/clusterLimit.ts';
 import type { LogConfig } from '../log/logConfig.ts';
 import { topicLogConfig } from '../log/topicLogConfig.ts';
-import type { MemoryLimit } from '../memoryLimit.ts';
 import type { Reply } from '../peers.ts';
 import type { Purgatory } from '../purgatory.ts';
 import { type FetcherHost, ReplicaFetcher } from './fetcher.ts';
@@ -21,7 +21,7 @@ export interface ReplicaManagerHost extends FetcherHost {
   readonly disk: Disk;
   readonly image: MetadataImage;
   readonly purgatory: Purgatory;
-  readonly memoryLimit: MemoryLimit;
+  readonly limit: ClusterLimit;
   /** Sends a request to the active controller. `reply` receives undefined if there is no response. */
   sendToController<A extends Api>(
     api: A,
@@ -71,8 +71,7 @@ export class ReplicaManager {
       isEligible: (broker) => host.image.mayLead(broker),
       getBrokerEpoch: (broker) => host.image.brokers.get(broker)?.epoch ?? -1,
       getLastFetchMs: (broker) => this.#lastFetchMsByBroker.get(broker) ?? -1,
-      admit: (partition, records, origin) =>
-        host.memoryLimit.admit(partition, records, origin, host.timers.now),
+      admit: (partition, records, origin) => host.limit.admit(partition, records, origin),
       isAlive: (broker) => host.image.isActive(broker),
       onChange: (partition) => this.#onPartitionChange(partition),
       onHighWatermarkChange: (partition) => this.#notCheckpointed.add(partition),
@@ -82,7 +81,7 @@ export class ReplicaManager {
 
   /** Starts the periodic tasks: ISR checks, high watermark checkpoints, retention and compaction. */
   start(): void {
-    const { configs, timers, memoryLimit: limit } = this.#host;
+    const { configs, timers, limit } = this.#host;
     this.#repeat(this.#partitionHost.replicaLagTimeMaxMs / 2, () =>
       this.#forEachPartition((partition) => {
         partition.maybeShrinkIsr();
@@ -103,8 +102,13 @@ export class ReplicaManager {
     this.#cleaner.start();
   }
 
-  wakeCleaner(): void {
-    this.#cleaner?.wake();
+  /** Undefined before the start. */
+  get cleaner(): LogCleaner | undefined {
+    return this.#cleaner;
+  }
+
+  enforceRetention(): void {
+    this.#forEachPartition((partition) => this.#enforceRetention(partition));
   }
 
   /** Returns this broker's replica of the partition, in any role. */
@@ -139,7 +143,7 @@ export class ReplicaManager {
   topicRemoved(topic: TopicImage): void {
     for (const index of [...(this.#byTopic.get(topic.id)?.keys() ?? [])]) this.#remove(topic, index);
     this.#byTopic.delete(topic.id);
-    this.#host.memoryLimit.topicRemoved(topic);
+    this.#host.limit.onTopicRemoved(topic);
   }
 
   /**
@@ -310,7 +314,7 @@ export class ReplicaManager {
   #scheduleRetention(intervalMs: number): void {
     const { timers } = this.#host;
     timers.scheduleExpiry(timers.now + intervalMs, () => {
-      this.#forEachPartition((partition) => this.#enforceRetention(partition));
+      this.enforceRetention();
       this.#scheduleRetention(intervalMs);
     });
   }
@@ -319,6 +323,7 @@ export class ReplicaManager {
     const previousStart = partition.log.logStartOffset;
     partition.log.enforceRetention(this.#host.timers.now, partition.highWatermark);
     if (partition.log.logStartOffset === previousStart) return;
+    this.#host.limit.onMessagesRemoved();
     this.#onPartitionChange(partition);
     if (partition.role === 'leader') this.#host.messagesExpired?.(partition);
   }

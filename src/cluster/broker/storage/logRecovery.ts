@@ -5,6 +5,7 @@
  * the damage and fetches the rest from the leader.)
  */
 import type { Compression } from '../../../formats/protocol/compression.ts';
+import type { Overflow } from '../limit/overflow.ts';
 import type { SegmentSource } from '../log/fileSegment.ts';
 import type { EpochEntry } from '../log/leaderEpochCache.ts';
 import { LogMemory } from '../log/logMemory.ts';
@@ -46,8 +47,9 @@ export interface LogRecoveryContext {
   readonly copies?: LogCopies;
   /** In a compacted log, a gap does not imply lost data. */
   readonly isCompacted?: boolean;
-  /** If omitted, all batches stay in memory. */
+  /** Set for a stored log. A temporary one can have `overflow` instead. */
   readonly source?: SegmentSource | undefined;
+  readonly overflow?: Overflow | undefined;
   /** If true, a segment with a current summary is not verified until it is read. Requires `source`. */
   readonly trustsSummaries?: boolean | undefined;
 }
@@ -91,6 +93,7 @@ export function* recoverLogInSteps(
     start: firstEpochOffset,
     isCompacted,
     source,
+    overflow: context.overflow,
     summaries,
   });
   yield* recovery.run();

@@ -86,12 +86,6 @@ export class PartitionDirectory implements LogFiles {
       if (segment.baseOffset !== cleaned.baseOffset) this.#removeFiles(segment);
   }
 
-  /** If a crash leaves both files, recovery keeps the old one, as after an interrupted merge. */
-  cut(segment: LogSegment, rest: LogSegment): void {
-    this.#storage.replace(this.#segmentPath(rest.baseOffset, 'log'), segmentBytes(rest));
-    this.removed(segment);
-  }
-
   emptied(offset: number): void {
     this.#storage.replace(this.#segmentPath(offset, 'log'), noBytes);
     if (this.#emptySegment !== undefined && this.#emptySegment !== offset)

@@ -93,9 +93,10 @@ export function* recoverDirectory(
   const copies = new LogCopies(others.map((other) => other.directory(directory)));
   const checkpointedStart = node.logStarts.get(directory)?.offset ?? 0;
   // The metadata log is small, and every start replays it.
-  const staysInMemory = reader === undefined || directory === metadataDirectory;
+  const staysInMemory = directory === metadataDirectory;
   const context = {
-    source: staysInMemory ? undefined : new PartitionSource(reader, directory, options.compression),
+    source: staysInMemory ? undefined : reader && new PartitionSource(reader, directory, options.compression),
+    overflow: staysInMemory ? undefined : options.overflow,
     trustsSummaries,
     checkpointedStart,
     compression: options.compression,

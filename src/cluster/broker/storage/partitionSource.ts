@@ -30,7 +30,6 @@ export class PartitionSource implements SegmentSource {
   readonly compression: Compression | undefined;
   readonly #reader: NodeReader;
   readonly #directory: string;
-  #reportedSegments: WeakSet<FileSegment> | undefined;
 
   constructor(reader: NodeReader, directory: string, compression: Compression | undefined) {
     this.cache = reader.cache;
@@ -52,22 +51,11 @@ export class PartitionSource implements SegmentSource {
       .map(({ log }) => log);
     // The segment's own file is a candidate too, because a read can fail although the file is intact.
     const copy = this.#findIdenticalCopy(segment, [...otherLogs, owner.log]);
-    if (copy === undefined && readError !== undefined) {
-      this.#reportUnreadable(segment);
-      throw readError;
-    }
+    if (copy === undefined && readError !== undefined) throw readError;
     owner.log.repairSegment(segment, copy ?? this.#salvage(segment, owner.log, otherLogs));
     if (copy === undefined) return;
     const problem = readError === undefined ? 'damaged' : 'unreadable';
     this.#reader.report(`${this.#path(segment.baseOffset)} was ${problem}: repaired`);
-  }
-
-  /** Trimming ignores the read error and tries again, so each file is logged once. */
-  #reportUnreadable(segment: FileSegment): void {
-    this.#reportedSegments ??= new WeakSet();
-    if (this.#reportedSegments.has(segment)) return;
-    this.#reportedSegments.add(segment);
-    this.#reader.report(`${this.#path(segment.baseOffset)} is unreadable, and no replica has a copy`);
   }
 
   #findIdenticalCopy(segment: FileSegment, logs: readonly Log[]): Segment | undefined {

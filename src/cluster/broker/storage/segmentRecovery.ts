@@ -4,6 +4,7 @@
  * A segment with a trusted summary is not read.
  */
 import { batchHeaderSize, batchPositions, readBaseOffset } from '../../../formats/protocol/recordBatch.ts';
+import type { Overflow } from '../limit/overflow.ts';
 import { FileSegment, maxFileSegmentBytes, type SegmentSource } from '../log/fileSegment.ts';
 import type { LogMemory } from '../log/logMemory.ts';
 import { type LogSegment, Segment } from '../log/segment.ts';
@@ -29,6 +30,8 @@ interface SegmentRecoveryOptions {
   readonly isCompacted: boolean;
   /** If set, a segment stays in memory only until its repair is written. */
   readonly source: SegmentSource | undefined;
+  /** Takes the segments that the caller has not loaded into memory, if there is no `source`. */
+  readonly overflow: Overflow | undefined;
   /** The trusted summaries, by base offset. */
   readonly summaries: ReadonlyMap<number, SegmentSummary>;
 }
@@ -51,6 +54,7 @@ export class SegmentRecovery {
   readonly #memory: LogMemory;
   readonly #repair: LogRepair;
   readonly #source: SegmentSource | undefined;
+  readonly #overflow: Overflow | undefined;
   readonly #summaries: ReadonlyMap<number, SegmentSummary>;
   readonly #baseOffsets: readonly number[];
   readonly #nonEmptyBaseOffsets: readonly number[];
@@ -69,6 +73,7 @@ export class SegmentRecovery {
     this.#storage = options.storage;
     this.#derivedFiles = options.derivedFiles;
     this.#source = source;
+    this.#overflow = options.overflow;
     this.#summaries = summaries;
     this.#isCompacted = isCompacted;
     this.#files = files;
@@ -152,7 +157,10 @@ export class SegmentRecovery {
       return;
     }
     const segment = yield* this.#verify(base, file, nextBaseOffset);
-    if (segment.sizeBytes > 0) yield* this.#add(segment);
+    if (segment.sizeBytes > 0 && this.#overflow !== undefined && file.onDisk !== undefined) {
+      this.segments.push(this.#overflow.store(segment));
+      yield;
+    } else if (segment.sizeBytes > 0) yield* this.#add(segment);
     // The empty first segment is stored last, because it can still receive the batches that fill a gap.
     else if (isLogStart) this.segments.push(segment);
     else this.emptySegment = base;
@@ -284,7 +292,8 @@ export class SegmentRecovery {
     const header = readRange(file, 0, batchHeaderSize);
     const start = readLogPosition(header, 0);
     if (start === undefined) return end;
-    // After an interrupted cut, the next file repeats the end of this one, so it does not limit its offsets.
+    // Releases up to 0.15 copied the end of a segment into a new file. If that was interrupted, the next file
+    // repeats the end of this one, so it does not limit its offsets.
     const isRepeated = bytes.subarray(-fileSize(file)).subarray(0, batchHeaderSize).equals(header);
     if (isRepeated && fileSize(file) < bytes.length) return this.#findNextSegmentStart(end.nextOffset, bytes);
     return { ...end, epoch: start.epoch };

@@ -6,7 +6,7 @@ import type { MemoryMonitor } from './memoryMonitor.ts';
 
 export function reportMemory(monitor: MemoryMonitor, cluster: Cluster, host: ServerHost, now: number): void {
   if (!monitor.isDue(now)) return;
-  const report = monitor.check(cluster.memoryLimit.usage, now);
+  const report = monitor.check(cluster.limit.usage, now);
   if (report === undefined) return;
   for (const line of report.lines) host.log(line);
   host.memoryChanged(getMemoryStatus(cluster));

@@ -7,7 +7,6 @@ import { rejoinTimeoutMs } from '../../../base/kafka/closureIndex.ts';
 import { isPracticeClientId } from '../../../base/kafka/practiceClientId.ts';
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import type { ClientRequest, ResponseListener } from '../../broker/clusterObserver.ts';
-import type { FormerConsumer } from '../../broker/clusterOptions.ts';
 import type { GroupSnapshot } from '../../broker/group/groupSnapshot.ts';
 import type { ClientProcess } from '../../diagnosis/connections/clientProcess.ts';
 import {
@@ -128,16 +127,6 @@ export class ConsumerTracker {
   /** Returns true if a running consumer sends its group requests on the connection. */
   hasConsumer(connection: object): boolean {
     return [...(this.#byConnection.get(connection) ?? [])].some(({ hasStopped }) => !hasStopped);
-  }
-
-  /** Lists the running consumers that are no longer members of their groups. */
-  listFormerConsumers(): readonly FormerConsumer[] {
-    return this.#listRunning()
-      .filter(({ groupId, memberId }) => !this.#host.hasMember(groupId, memberId))
-      .map((consumer) => {
-        const { groupId, clientId } = consumer;
-        return { groupId, clientId, topics: listTopics(consumer) };
-      });
   }
 
   /** Returns the groups with a running consumer whose connection is open. */

@@ -202,7 +202,7 @@ export class MessageCounter {
     const run = index.runs[findRun(index.runs, from)];
     if (run === undefined) return { count: unreadCount, isApproximate };
     if (!needsFirst) return { count: total, isApproximate };
-    if (budget.isSpent && log.source !== undefined && !index.firstMessages.has(from)) {
+    if (budget.isSpent && segment instanceof FileSegment && !index.firstMessages.has(from)) {
       const skippedCount = Math.max(0, run.count - (run.end - from));
       const isExact = !isApproximate && (from <= run.start || isDense(run));
       return { count: total - run.countBefore - skippedCount, isApproximate: !isExact };

@@ -1,11 +1,10 @@
 /** Formats the status of a cluster for the command line. */
 
-import { englishLocalizer } from '../../../base/localizer.ts';
+import { describeFullCluster } from '../../../base/kafka/limitStatus.ts';
 import { formatSize } from '../../../base/text/formatSize.ts';
 import { escapeUnprintable } from '../../../base/text/textWidth.ts';
 import { formatFault } from '../../../formats/faults/faultSyntax.ts';
 import type { NetworkFault } from '../../broker/faultInjectingNetwork.ts';
-import { describeLosses, listLimitLines } from '../../diagnosis/describeLimitStatus.ts';
 import type { MemoryStatus, StatusResponse } from '../control.ts';
 
 export function formatStatus(status: Pick<StatusResponse, 'nodes' | 'memory' | 'schemaRegistry'>): string {
@@ -14,26 +13,26 @@ export function formatStatus(status: Pick<StatusResponse, 'nodes' | 'memory' | '
     const requestFaults = faults.length === 0 ? [] : [`faults: ${faults.map(formatFault).join(', ')}`];
     return [`broker ${nodeId} 127.0.0.1:${port} ${state}`, ...networkFaults, ...requestFaults].join(' ');
   });
-  const { logBytes, residentBytes, limitBytes, heldBytes, droppedBytes, refusing } = status.memory;
+  const { logBytes, residentBytes, limitBytes, heldBytes, full } = status.memory;
   const memory = [
     `memory log=${logBytes} resident=${residentBytes}`,
-    `limit=${limitBytes} held=${heldBytes} dropped=${droppedBytes} refusing=${refusing ? 'yes' : 'no'}`,
+    `limit=${limitBytes} held=${heldBytes} refusing=${full === undefined ? 'no' : 'yes'}`,
   ];
   const registry = status.schemaRegistry?.isUnavailable === true ? ['registry unavailable'] : [];
   return `${[...nodes.map(escapeUnprintable), ...registry, memory.join(' ')].join('\n')}\n${formatDiskUsage(status.memory)}${formatLimitNotes(status.memory)}`;
 }
 
-function formatLimitNotes(memory: MemoryStatus): string {
-  const losses = (memory.trimmedTopics ?? []).flatMap((topic) => describeLosses(topic, englishLocalizer));
-  return [...listLimitLines(memory), ...losses].map((line) => `note: ${escapeUnprintable(line)}\n`).join('');
+function formatLimitNotes({ full }: MemoryStatus): string {
+  return full === undefined ? '' : `note: ${escapeUnprintable(describeFullCluster(full))}\n`;
 }
 
-/** Returns one line, or an empty string for a cluster in memory. */
-function formatDiskUsage({ diskBytes, heldBytes, limitBytes, limitCause }: MemoryStatus): string {
-  if (diskBytes === undefined) return '';
-  const reason = limitCause === 'freeSpace' ? ' (the disk is almost full)' : '';
-  const messages = `${formatSize(heldBytes)} of ${formatSize(limitBytes)}${reason}`;
-  return `disk ${formatSize(diskBytes)} with all replicas; messages use ${messages}\n`;
+/** Returns one line, or an empty string for a cluster without files. */
+function formatDiskUsage(memory: MemoryStatus): string {
+  if (memory.diskBytes === undefined) return '';
+  const { heldBytes, limitBytes } = memory.overflow ?? memory;
+  const subject = memory.overflow === undefined ? 'messages' : 'messages beyond the memory limit';
+  const usage = `${formatSize(heldBytes)} of ${formatSize(limitBytes)}`;
+  return `disk ${formatSize(memory.diskBytes)} with all replicas; ${subject} use ${usage}\n`;
 }
 
 function formatNetworkFault(fault: NetworkFault): string {
@@ -43,6 +42,7 @@ function formatNetworkFault(fault: NetworkFault): string {
 /** Returns the object of `eddy status --format json`. */
 export function toStatusJson({ isReady, nodes, schemaRegistry, memory, origin }: StatusResponse): object {
   const { url, isUnavailable } = schemaRegistry ?? {};
+  const { full, ...usage } = memory;
   return {
     ready: isReady,
     stored: origin === undefined ? null : !origin.isTemporary,
@@ -55,6 +55,10 @@ export function toStatusJson({ isReady, nodes, schemaRegistry, memory, origin }:
       faults: faults.map(formatFault),
     })),
     registry: url === undefined ? null : { url, available: isUnavailable !== true },
-    memory,
+    memory: {
+      ...usage,
+      refusing: full !== undefined,
+      rejectionReasons: full === undefined ? [] : [describeFullCluster(full)],
+    },
   };
 }

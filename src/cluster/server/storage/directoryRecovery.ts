@@ -2,7 +2,6 @@
 import { join, resolve } from 'node:path';
 import { codecs } from '../../../formats/compression/codecs.ts';
 import type { Disk } from '../../broker/disk.ts';
-import { LogBufferPool } from '../../broker/log/logBufferPool.ts';
 import { LogMemory } from '../../broker/log/logMemory.ts';
 import { SegmentCache } from '../../broker/log/segmentCache.ts';
 import { randomUuid } from '../../broker/randomUuid.ts';
@@ -20,6 +19,7 @@ import { StoredLogs } from '../../broker/storage/storedLogs.ts';
 import { type NodeRecoveryOptions, renameStrays } from '../../broker/storage/storedNode.ts';
 import { newClusterId } from '../clusterId.ts';
 import type { StorageOptions } from '../control.ts';
+import { createBufferPool, defaultCacheBytes, selectCacheBytes } from './cacheOptions.ts';
 import { nodeDirectoryName, readAliases, readNodeFiles } from './dataDirectory.ts';
 import type { DirectoryAliases } from './directoryAliases.ts';
 import { requireDiskSpace } from './diskSpace.ts';
@@ -35,18 +35,22 @@ export interface RecoveredDirectory {
   readonly cache: SegmentCache;
 }
 
-const defaultCacheBytes = 80 * 1024 * 1024;
-
 export class DirectoryRecovery {
   readonly #options: StorageOptions;
   readonly #nodeIds: readonly number[];
   readonly #log: ReportRepair;
-  readonly #cacheBytes = readCacheBytes();
   readonly #queue = new StorageQueue();
-  readonly #cache = new SegmentCache(this.#cacheBytes, createMemory(), this.#queue);
+  readonly #cache: SegmentCache;
   readonly #logs = new StoredLogs();
 
-  constructor(options: StorageOptions, nodeIds: readonly number[], log: ReportRepair) {
+  constructor(
+    options: StorageOptions,
+    nodeIds: readonly number[],
+    log: ReportRepair,
+    cacheBytes = defaultCacheBytes,
+  ) {
+    const memory = new LogMemory({ pool: createBufferPool() });
+    this.#cache = new SegmentCache(selectCacheBytes(cacheBytes), memory, this.#queue);
     this.#options = options;
     this.#nodeIds = nodeIds;
     this.#log = log;
@@ -77,7 +81,8 @@ export class DirectoryRecovery {
     clusterId: string,
   ): Promise<readonly NodeRecoveryOptions[]> {
     const { directory, restoresStrays = false } = this.#options;
-    const trustsSummaries = sumSegmentBytes(nodes) > this.#cacheBytes;
+    // A small cluster is verified completely, because that is quick.
+    const trustsSummaries = sumSegmentBytes(nodes) > selectCacheBytes(defaultCacheBytes);
     const descriptions: NodeRecoveryOptions[] = [];
     for (const [nodeId, files] of nodes) {
       const path = resolve(directory, nodeDirectoryName(nodeId));
@@ -116,17 +121,6 @@ export class DirectoryRecovery {
     if (errors.length > 0) throw errors[0];
     this.#cache.trim();
   }
-}
-
-/** Tests set the variable to a few kilobytes, so that most reads use files. */
-function readCacheBytes(): number {
-  const sizeBytes = Number(process.env.EDDY_SEGMENT_CACHE_BYTES);
-  return sizeBytes > 0 ? sizeBytes : defaultCacheBytes;
-}
-
-function createMemory(): LogMemory {
-  const overwritesReleased = process.env.EDDY_OVERWRITE_BUFFERS === '1';
-  return new LogMemory({ pool: new LogBufferPool({ overwritesReleased }) });
 }
 
 function resolveClusterId(nodes: ReadonlyMap<number, StoredFiles>): string {

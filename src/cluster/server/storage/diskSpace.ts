@@ -1,11 +1,9 @@
 /** Measures the free disk space, so that a cluster neither starts on a full disk nor fills one. */
 
-import { defaultDiskLimitMebibytes } from '../../../base/kafka/messageLimit.ts';
 import { readFreeBytes } from '../../../base/storedData/readFreeBytes.ts';
 import { requireRoom } from '../../../base/storedData/requireRoom.ts';
 import { formatSize } from '../../../base/text/formatSize.ts';
-import { type DiskBudgetOptions, minFreeDiskBytes } from '../../broker/diskBudget.ts';
-import type { StorageOptions } from '../control.ts';
+import { minFreeDiskBytes } from '../../broker/limit/diskUsage.ts';
 import { StorageError } from './storageError.ts';
 
 const mebibyte = 1024 * 1024;
@@ -30,24 +28,9 @@ export function requireDiskSpace(
 }
 
 /**
- * A large copy must leave the free space that a cluster needs to grow. Otherwise, it would cause evictions.
+ * A large copy must leave the free space that a cluster needs to grow. Otherwise, the cluster would be full.
  * @throws {Error} with the free and the required space
  */
 export function requireRoomForCopy(directory: string, sizeBytes: number): void {
   requireRoom(directory, sizeBytes, sizeBytes > largeCopyBytes ? minFreeDiskBytes : 0);
-}
-
-export function toDiskBudgetOptions({ directory, limitMebibytes }: StorageOptions): DiskBudgetOptions {
-  return {
-    limitBytes: (limitMebibytes ?? defaultDiskLimitMebibytes) * mebibyte,
-    isDefaultLimit: limitMebibytes === undefined,
-    readFreeBytes() {
-      try {
-        return readFreeBytes(directory);
-      } catch {
-        // If the directory is unusable, the next write reports that.
-        return undefined;
-      }
-    },
-  };
 }

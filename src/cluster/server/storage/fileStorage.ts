@@ -279,7 +279,7 @@ async function writeFully(handle: FileHandle, parts: readonly Buffer[]): Promise
   }
 }
 
-function skipBytes(parts: readonly Buffer[], count: number): readonly Buffer[] {
+export function skipBytes(parts: readonly Buffer[], count: number): readonly Buffer[] {
   let offset = count;
   for (const [index, part] of parts.entries()) {
     if (offset < part.length) return [part.subarray(offset), ...parts.slice(index + 1)];

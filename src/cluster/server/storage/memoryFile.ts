@@ -77,24 +77,27 @@ export function saveCompleteFile(path: string, nodes: ReadonlyMap<number, Export
   }
 }
 
-/** Returns undefined if the file is incomplete, or a checksum does not match. */
-export function readMemoryFile(path: string): MemoryFileContents | undefined {
-  const file = openSync(path, 'r');
-  try {
-    return readEntries(file, ({ position, size, modified }) => ({
-      bytes: readFully(file, position, size),
-      modified,
-    }));
-  } finally {
-    closeSync(file);
-  }
-}
-
 /**
- * Like `readMemoryFile`, but holds no contents in memory. They are readable until the caller closes `file`.
+ * Returns undefined if the file is incomplete, or a checksum does not match. The contents are not loaded.
+ * They are readable until the caller closes `file`.
  */
 export function listMemoryFile(file: number): MemoryFileContents | undefined {
-  return readEntries(file, ({ position, size, modified }) => ({
+  const table = readTable(file);
+  if (table === undefined) return undefined;
+  const { size } = fstatSync(file);
+  const nodes = new Map<number, Map<string, StoredFile>>();
+  for (const entry of table.entries) {
+    if (entry.position + entry.size > size) return undefined;
+    const storedFile = toStoredFile(file, entry);
+    if (entry.sha256 !== undefined && entry.sha256 !== computeSha256(storedFile)) return undefined;
+    for (const node of entry.nodes)
+      nodes.set(node, (nodes.get(node) ?? new Map()).set(entry.path, storedFile));
+  }
+  return { nodes, missing: new Map(table.missing) };
+}
+
+function toStoredFile(file: number, { position, size, modified }: FileTableEntry): StoredFile {
+  return {
     modified,
     onDisk: {
       sizeBytes: size,
@@ -103,25 +106,7 @@ export function listMemoryFile(file: number): MemoryFileContents | undefined {
     get bytes() {
       return readFully(file, position, size);
     },
-  }));
-}
-
-function readEntries(
-  file: number,
-  open: (entry: FileTableEntry) => StoredFile,
-): MemoryFileContents | undefined {
-  const table = readTable(file);
-  if (table === undefined) return undefined;
-  const { size } = fstatSync(file);
-  const nodes = new Map<number, Map<string, StoredFile>>();
-  for (const entry of table.entries) {
-    if (entry.position + entry.size > size) return undefined;
-    const storedFile = open(entry);
-    if (entry.sha256 !== undefined && entry.sha256 !== computeSha256(storedFile)) return undefined;
-    for (const node of entry.nodes)
-      nodes.set(node, (nodes.get(node) ?? new Map()).set(entry.path, storedFile));
-  }
-  return { nodes, missing: new Map(table.missing) };
+  };
 }
 
 function readTable(file: number): FileTable | undefined {

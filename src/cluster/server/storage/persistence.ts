@@ -55,6 +55,7 @@ export class Persistence {
     options: StorageOptions,
     nodeIds: readonly number[],
     log: (message: string, loss?: StorageLoss) => void,
+    cacheBytes?: number,
   ): Promise<Persistence> {
     const { directory } = options;
     let lock: DirectoryLock | undefined;
@@ -64,7 +65,7 @@ export class Persistence {
       // A folder that already exists may also contain the user's files.
       if (isNew) await writeFile(join(directory, '.gitignore'), '*\n');
       await completeRestore(directory);
-      const recovered = await new DirectoryRecovery(options, nodeIds, log).run();
+      const recovered = await new DirectoryRecovery(options, nodeIds, log, cacheBytes).run();
       requireDiskSpace(directory, recovered.queue.pendingBytes);
       return new Persistence(options, lock, recovered);
     } catch (error) {

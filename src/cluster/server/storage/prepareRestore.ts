@@ -4,8 +4,10 @@
  */
 import type { ServerOptions } from '../control.ts';
 import type { KafkaServer } from '../server.ts';
+import { toLimitBytes } from '../startCluster.ts';
+import { loadSnapshot } from './loadSnapshot.ts';
 import type { InitialDisks } from './recoverMemoryFile.ts';
-import { readSnapshot, type SnapshotTarget, streamSnapshot } from './snapshotFile.ts';
+import { type SnapshotTarget, streamSnapshot } from './snapshotFile.ts';
 import { stageRestore } from './stagedRestore.ts';
 
 /** The arguments of the next start. */
@@ -26,14 +28,21 @@ export async function prepareRestore(
   startOptions: ServerOptions,
   log: SnapshotTarget['log'],
 ): Promise<PreparedRestore> {
-  const { clusterId, listening, memory } = server;
+  const { clusterId, listening } = server;
   const nodeIds = listening.map(({ nodeId }) => nodeId);
-  const target = { nodeIds, limitBytes: memory.limitBytes, log };
+  const limits = toLimitBytes(startOptions);
   // The initial topics are not created, so that the cluster has exactly the topics of the snapshot.
   const options = { ...withAssignedPorts(startOptions, server), topics: [] };
   const { storage } = options;
-  if (storage === undefined) return { options, disks: { ...readSnapshot(path, target), clusterId } };
-  await streamSnapshot(path, target, (nodes) => stageRestore(storage, nodes, clusterId));
+  if (storage === undefined) {
+    const target = { nodeIds, limitBytes: limits.memoryLimitBytes + limits.diskLimitBytes, log: () => {} };
+    const disks = await streamSnapshot(path, target, (contents) =>
+      loadSnapshot(contents, nodeIds, limits, log),
+    );
+    return { options, disks: { ...disks, clusterId } };
+  }
+  const target = { nodeIds, limitBytes: limits.diskLimitBytes, log };
+  await streamSnapshot(path, target, ({ nodes }) => stageRestore(storage, nodes, clusterId));
   return { options, disks: undefined };
 }
 

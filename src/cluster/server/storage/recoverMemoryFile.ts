@@ -1,21 +1,25 @@
-/** Recovers the disks of a cluster in memory from the contents of a memory file. */
+/** Recovers the disks of a temporary cluster from the contents of a memory file. */
 
 import { codecs } from '../../../formats/compression/codecs.ts';
 import type { Disk } from '../../broker/disk.ts';
 import { LogMemory } from '../../broker/log/logMemory.ts';
 import { randomUuid } from '../../broker/randomUuid.ts';
-import { recoverDisks } from '../../broker/storage/diskRecovery.ts';
+import { recoverDisksInSteps } from '../../broker/storage/diskRecovery.ts';
+import { runSteps } from '../../broker/storage/runSteps.ts';
 import type { Storage } from '../../broker/storage/storage.ts';
 import { readStoredClusterId } from '../../broker/storage/storedClusterId.ts';
 import { newClusterId } from '../clusterId.ts';
 import type { StorageLoss } from '../control.ts';
 import type { MemoryFileContents } from './memoryFile.ts';
+import type { OverflowWriter } from './overflowWriter.ts';
 
 /** The recovered disks from which a cluster starts. */
 export interface InitialDisks {
   readonly clusterId: string;
   /** Tracks the memory of the logs on all disks. */
   readonly memory: LogMemory;
+  /** Set if the logs of a temporary cluster may use files. */
+  readonly writer?: OverflowWriter | undefined;
   disk(nodeId: number): Disk;
 }
 
@@ -27,7 +31,17 @@ export function recoverMemoryFile(
   nodeIds: readonly number[],
   log: LogFunction,
 ): InitialDisks {
-  const memory = new LogMemory();
+  return runSteps(recoverMemoryFileInSteps(fileContents, nodeIds, log, undefined));
+}
+
+/** Moves the segments that are not loaded into the files of `writer`. Yields whenever it may write them. */
+export function* recoverMemoryFileInSteps(
+  fileContents: MemoryFileContents,
+  nodeIds: readonly number[],
+  log: LogFunction,
+  writer: OverflowWriter | undefined,
+): Generator<void, InitialDisks, void> {
+  const memory = writer?.memory ?? new LogMemory();
   const clusterIds = Array.from(fileContents.nodes, ([nodeId, files]) =>
     readStoredClusterId(nodeId, nodeIds, files),
   );
@@ -40,10 +54,10 @@ export function recoverMemoryFile(
     path: undefined,
     files: fileContents.nodes.get(nodeId) ?? new Map(),
     storage: discardingStorage,
-    options: { compression: codecs, memory, random: Math.random },
+    options: { compression: codecs, memory, random: Math.random, overflow: writer?.overflow },
     report: (message: string, loss?: StorageLoss) => log(`broker ${nodeId}: ${message}`, loss),
   }));
-  const disks = recoverDisks(recoveryOptions);
+  const disks = yield* recoverDisksInSteps(recoveryOptions);
   for (const [topic, messageCount] of fileContents.missing)
     log(
       `${topic}: the oldest ${messageCount === 1 ? 'message was' : `${messageCount} messages were`} not saved because of the time or size limit`,
@@ -54,7 +68,7 @@ export function recoverMemoryFile(
     if (recovered === undefined) throw new RangeError(`There is no broker ${nodeId}.`);
     return recovered;
   };
-  return { clusterId, memory, disk };
+  return { clusterId, memory, writer, disk };
 }
 
 /**

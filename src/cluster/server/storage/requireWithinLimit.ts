@@ -1,4 +1,4 @@
-/** Checks that stored messages fit a cluster, which would otherwise delete some of them after its start. */
+/** Checks that stored messages fit a cluster. */
 import { isInternalTopic } from '../../broker/internalTopics.ts';
 import { metadataDirectory } from '../../broker/storage/nodeDirectory.ts';
 import { fileSize, RecoveryError, type StoredFiles } from '../../broker/storage/storage.ts';

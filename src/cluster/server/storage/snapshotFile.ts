@@ -14,9 +14,10 @@ import { metadataDirectory } from '../../broker/storage/nodeDirectory.ts';
 import { metaPropertiesName } from '../../broker/storage/nodeFiles.ts';
 import type { StoredFiles } from '../../broker/storage/storage.ts';
 import type { StorageLoss } from '../control.ts';
-import { listMemoryFile, type MemoryFileContents, readMemoryFile, saveCompleteFile } from './memoryFile.ts';
-import { type InitialDisks, recoverMemoryFile } from './recoverMemoryFile.ts';
+import { listMemoryFile, type MemoryFileContents, saveCompleteFile } from './memoryFile.ts';
+import { recoverMemoryFile } from './recoverMemoryFile.ts';
 import { requireWithinLimit } from './requireWithinLimit.ts';
+import { StorageError } from './storageError.ts';
 
 export type ExportedCluster = ReadonlyMap<number, ExportedDisk>;
 
@@ -28,11 +29,10 @@ export interface SnapshotTarget {
 }
 
 /**
- * Internal topics may exceed the limit, so a snapshot can be larger than its own cluster's limit. Scripts can
- * rely on this ratio for user topics too.
+ * A full cluster exceeds its limit by its last writes, and must be able to restore its own snapshot. A
+ * restored cluster above its limit keeps all messages, and is full.
  */
 const maxSizeToLimitRatio = 2;
-const mebibyte = 1024 * 1024;
 /** A file in a broker's directory or one level below it. */
 const nodeFilePath = /^(?!\.\.\/)([\w.-]+\/)?(?!\.\.$)[\w.-]+$/;
 
@@ -74,42 +74,31 @@ export function writeSnapshot(path: string, nodes: ExportedCluster): void {
 }
 
 /**
- * Loads a snapshot for a cluster in memory.
+ * Checks a snapshot, and passes its contents to `use` without loading them.
  * @throws RangeError if the snapshot is missing or damaged, or does not fit the cluster
  */
-export function readSnapshot(path: string, target: SnapshotTarget): InitialDisks {
-  return rejectOnError(path, () => {
-    const sizeBytes = measureFile(path);
-    if (sizeBytes > target.limitBytes * maxSizeToLimitRatio)
-      throw new Error(
-        `Its ${Math.ceil(sizeBytes / mebibyte)} MiB exceed the memory limit. Start the cluster with a higher limit.`,
-      );
-    const contents = retryWhileBusySync(() => readMemoryFile(path));
-    return recoverMemoryFile(validate(contents, target), target.nodeIds, target.log);
-  });
-}
-
-/**
- * Checks a snapshot for a cluster on disk, and passes its files to `copy` without loading them.
- * @throws RangeError if the snapshot is missing or damaged, or does not fit the cluster
- */
-export async function streamSnapshot(
+export async function streamSnapshot<Result>(
   path: string,
   target: SnapshotTarget,
-  copy: (nodes: MemoryFileContents['nodes']) => Promise<void>,
-): Promise<void> {
-  const file = rejectOnError(path, () => {
-    measureFile(path);
-    return retryWhileBusySync(() => openSync(path, 'r'));
-  });
+  use: (contents: MemoryFileContents) => Promise<Result>,
+): Promise<Result> {
+  let file: number | undefined;
   try {
-    const { nodes, missing } = rejectOnError(path, () => validate(listMemoryFile(file), target));
+    if (!statSync(path).isFile()) throw new Error('The path is not a file.');
+    file = retryWhileBusySync(() => openSync(path, 'r'));
+    const contents = validate(listMemoryFile(file), target);
     // Unusable metadata would fail the start, after the current data has been replaced.
-    const metadata = new Map(Array.from(nodes, ([nodeId, files]) => [nodeId, selectMetadata(files)]));
-    rejectOnError(path, () => recoverMemoryFile({ nodes: metadata, missing }, target.nodeIds, target.log));
-    await copy(nodes);
+    const metadata = new Map(
+      Array.from(contents.nodes, ([nodeId, files]) => [nodeId, selectMetadata(files)]),
+    );
+    recoverMemoryFile({ ...contents, nodes: metadata }, target.nodeIds, target.log);
+    return await use(contents);
+  } catch (error) {
+    if (error instanceof StorageError) throw error;
+    const reason = errorCode(error) === 'ENOENT' ? 'The file does not exist.' : errorMessage(error);
+    throw new RangeError(`The snapshot ${path} was not restored, and the cluster is unchanged. ${reason}`);
   } finally {
-    closeSync(file);
+    if (file !== undefined) closeSync(file);
   }
 }
 
@@ -117,21 +106,6 @@ export function selectMetadata(files: StoredFiles): StoredFiles {
   return new Map(
     [...files].filter(([name]) => name === metaPropertiesName || name.startsWith(`${metadataDirectory}/`)),
   );
-}
-
-function rejectOnError<Result>(path: string, action: () => Result): Result {
-  try {
-    return action();
-  } catch (error) {
-    const reason = errorCode(error) === 'ENOENT' ? 'The file does not exist.' : errorMessage(error);
-    throw new RangeError(`The snapshot ${path} was not restored, and the cluster is unchanged. ${reason}`);
-  }
-}
-
-function measureFile(path: string): number {
-  const stats = statSync(path);
-  if (!stats.isFile()) throw new Error('The path is not a file.');
-  return stats.size;
 }
 
 function validate(

@@ -16,8 +16,6 @@ export interface StorageOptions {
   /** The parent of the brokers' directories. It is created if needed. */
   readonly directory: string;
   readonly flush: FlushPolicy;
-  /** The disk limit for the messages, counting replicas once. Undefined unless the user has set it. */
-  readonly limitMebibytes?: number | undefined;
   /**
    * If true, restores the stray directories that earlier starts moved aside. A stray is a partition directory
    * that the cluster metadata does not list.

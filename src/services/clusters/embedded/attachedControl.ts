@@ -137,7 +137,8 @@ export class AttachedControl implements ClusterControl {
       const status = await (await this.#service.eddy())?.request({ type: 'status' }, 'status');
       const { folder } = await findClusterOwner(status?.origin?.clusterFile, undefined);
       const project = folder === undefined ? undefined : { name: basename(folder), folder };
-      const memory = status && toLimitStatus(status.memory);
+      // The sizes are omitted, because they would make every poll a change.
+      const memory = status && { full: status.memory.full };
       const next = { nodes: status?.nodes ?? [], schemaRegistry: status?.schemaRegistry, memory, project };
       this.#isFailing = false;
       this.#requestCounts = status?.requests;
@@ -154,10 +155,4 @@ export class AttachedControl implements ClusterControl {
       return false;
     }
   }
-}
-
-/** Omits the sizes, which would make every poll a change. */
-function toLimitStatus(memory: LimitStatus): LimitStatus {
-  const { limitBytes, trimmedTopics = [], throttledTopics = [], rejectionReasons = [] } = memory;
-  return { limitBytes, trimmedTopics, throttledTopics, rejectionReasons };
 }

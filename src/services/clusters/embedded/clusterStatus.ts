@@ -1,12 +1,13 @@
 /** The status of the local cluster, and its presentation in the status bar. Pure. */
+
+import { describeFullCluster } from '../../../base/kafka/limitStatus.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { ClusterSecurity } from '../../../client/model.ts';
-import { listLimitNotices } from '../../../cluster/diagnosis/describeLimitStatus.ts';
 import type { MemoryStatus, NodeStatus, RegistryStatus } from '../../../cluster/server/control.ts';
 import type { SavedCluster } from '../../savedClusters/savedCluster.ts';
 import type { AttachedCluster } from './attachedClusterMonitor.ts';
 import type { ServiceStatus } from './clusterControl.ts';
-import { formatMemoryUsage, isFull } from './describeUsage.ts';
+import { formatMemoryUsage } from './describeUsage.ts';
 import type { ClusterFailure } from './embeddedCluster.ts';
 import { hasFault } from './hasFault.ts';
 import { hasRunningMajority } from './majority.ts';
@@ -162,18 +163,13 @@ function runningView(
     ...(faultyCount === 0 ? [] : [l10n.t('Brokers with injected faults: {0}', faultyCount)]),
     ...(isRegistryUnavailable ? [l10n.t('Schema registry made unavailable')] : []),
     ...(memory === undefined ? [] : [formatMemoryUsage(memory, l10n)]),
-    ...listLimitNotices(memory, l10n).flatMap(({ title, details }) => [title, ...details]),
+    ...(memory?.full === undefined ? [] : [describeFullCluster(memory.full, l10n)]),
   ].join('\n');
   if (runningCount < nodes.length) {
     const text = l10n.t('Kafka: {0} of {1} brokers', runningCount, nodes.length);
     return { text: `$(warning) ${text}`, tooltip, severity: 'warning' };
   }
-  if (memory !== undefined && isFull(memory)) {
-    const text =
-      memory.limitCause === undefined ? l10n.t('Kafka: memory full') : l10n.t('Kafka: storage full');
-    return { text: `$(warning) ${text}`, tooltip, severity: 'warning' };
-  }
-  if (memory?.refusing === true)
+  if (memory?.full !== undefined)
     return { text: `$(warning) ${l10n.t('Kafka: writes rejected')}`, tooltip, severity: 'warning' };
   if (faultyCount > 0) {
     const text =

@@ -37,11 +37,7 @@ export function toServerOptions(settings: ClusterSettings, dataDirectory: string
   const schemaRegistryPort = clamp(settings.schemaRegistryPort, 0, maxPort);
   const flush = settings.flush === 'always' ? 'always' : 'os';
   const memoryLimit = clampLimit(settings.memoryLimit);
-  const storage = {
-    directory: dataDirectory,
-    flush,
-    limitMebibytes: clampLimit(settings.diskLimit),
-  } as const;
+  const storage = { directory: dataDirectory, flush } as const;
   return {
     ports: Array.from({ length: brokers }, (_, index) => (firstPort === 0 ? 0 : firstPort + index)),
     ...(schemaRegistryPort === 0 ? {} : { schemaRegistryPort }),
@@ -50,6 +46,7 @@ export function toServerOptions(settings: ClusterSettings, dataDirectory: string
     defaultPartitions: clamp(settings.defaultPartitions, 1, maxPartitions),
     defaultReplicationFactor: clamp(settings.defaultReplicationFactor, 1, brokers),
     memoryLimitMebibytes: memoryLimit ?? defaultMemoryLimitMebibytes,
+    diskLimitMebibytes: clampLimit(settings.diskLimit),
     topics: [],
     ...(settings.persistence === 'none' ? {} : { storage }),
   };

@@ -133,7 +133,7 @@ export function findRestartReason(
 function resolveOptions(sources: StartSources, previous?: ServerOptions): ServerOptions {
   const { file, settings, explicitSettings, security, dataDirectory } = sources;
   const configured = toServerOptions(settings, dataDirectory);
-  const { schemaRegistryPort, fastRejoin, storage, memoryLimitMebibytes } = configured;
+  const { schemaRegistryPort, fastRejoin, storage, memoryLimitMebibytes, diskLimitMebibytes } = configured;
   // The previous run may have had a cluster file, or another kind of storage.
   const {
     configs: _configs,
@@ -146,7 +146,13 @@ function resolveOptions(sources: StartSources, previous?: ServerOptions): Server
     storage: _storage,
     ...retained
   } = previous ?? configured;
-  const base: ServerOptions = storage === undefined ? retained : { ...retained, storage };
+  // A higher limit is a remedy for a full cluster, so a restart applies it.
+  const base: ServerOptions = {
+    ...retained,
+    memoryLimitMebibytes,
+    diskLimitMebibytes,
+    ...(storage && { storage }),
+  };
   if (file === undefined) return { ...base, topics: [], schemaRegistryPort, security: security.listener };
   const ifSet = <Value>(name: keyof ClusterSettings, value: Value): Value | undefined =>
     explicitSettings.has(name) ? value : undefined;
@@ -167,6 +173,7 @@ function resolveOptions(sources: StartSources, previous?: ServerOptions): Server
     defaultPartitions: ifSet('defaultPartitions', configured.defaultPartitions),
     defaultReplicationFactor: ifSet('defaultReplicationFactor', defaultReplicationFactor),
     memoryLimitMebibytes,
+    diskLimitMebibytes,
     security: security.listener,
     ...(base.storage && { storage: base.storage }),
   });

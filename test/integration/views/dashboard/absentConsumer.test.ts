@@ -99,7 +99,7 @@ describe('an absent consumer', () => {
     const checks = mock.method(consumers, 'hasConsumer').mock;
     await eventually('two idle timeouts', () => checks.calls.filter(({ result }) => result)[1]);
     assert.equal(consumers.judgeGroup(groupId).absent?.[0]?.state, 'connected');
-    assert.deepEqual(consumers.listFormerConsumers(), [{ groupId, clientId: 'shop', topics: [topic] }]);
+    assert.deepEqual(consumers.judgeGroup(groupId).absent?.[0]?.topics, [topic]);
   });
 
   it('is not called stopped, and is awaited after a send, until it closes its connection', async () => {
@@ -140,7 +140,7 @@ describe('an absent consumer', () => {
     const skipping = new ScriptedHost('Skip This Message', 'Treat as Stopped');
     await confirmAndSkip(skipping, service, { groupId, topic, partition: 0, offset: 0 });
     assert.match(skipping.messages.join(), /The message was skipped/);
-    assert.deepEqual(server.monitor.groups.consumers.listFormerConsumers(), []);
+    assert.deepEqual(server.monitor.groups.consumers.judgeGroup(groupId).absent, []);
   });
 
   it('delays a confirmed change until it has stopped', async () => {

@@ -11,45 +11,18 @@ function describeStatus(memory: Partial<MemoryStatus>): Promise<readonly string[
 
 describe('describeLimits', () => {
   it('has no note for a cluster below its limits, or for a remote one', async () => {
-    assert.deepEqual(await describeStatus({ refusing: false }), []);
+    assert.deepEqual(await describeStatus({}), []);
     assert.deepEqual(await describeLimits({ eddy: async () => undefined }), []);
   });
 
-  it('names the topic, the group and the remedies of slowed and rejected writes', async () => {
-    const throttledTopics = [
-      { name: 'orders', groupId: 'billing' },
-      { name: 'clicks', rejectionReason: 'No room.' },
-    ];
-    const notes = await describeStatus({ throttledTopics, rejectionReasons: ['No room.'] });
-    assert.equal(notes.length, 2);
-    assert.match(
-      notes[0] ?? '',
-      /^Writes to orders are slowed\. .*billing.*catch up.*deletes unread messages\.$/,
-    );
-    assert.match(notes[1] ?? '', /^Writes to clicks are rejected\. .*Start the stopped brokers\.$/);
-  });
-
-  it('names the first five groups that lost messages', async () => {
-    const losses = Array.from({ length: 7 }, (_, index) => ({ groupId: `try${index}`, count: 40 }));
-    const [note] = await describeStatus({
-      trimmedTopics: [{ name: 'clicks', droppedBytes: 1, cause: 'memoryLimit', losses }],
-    });
-    assert.match(note ?? '', /group try4 committed them: 40\. Other groups that lost messages: 2\.$/);
-  });
-
-  it('reports low space, each trimmed topic and rejected writes', async () => {
-    const notes = await describeStatus({
-      lowFreeBytes: 2 ** 30,
-      trimmedTopics: [
-        { name: 'clicks', droppedBytes: 1, cause: 'diskLimit' },
-        { name: 'views', droppedBytes: 1, cause: 'freeSpace' },
-      ],
-      refusing: true,
-      rejectionReasons: ['Full.'],
-    });
-    assert.match(
-      notes.join('\n'),
-      /1 GiB free.*\n.*clicks.*disk limit.*\n.*views.*almost full.*\n.*writes\. Full/,
-    );
+  it('reports low disk space, or else the cause and the remedies of a full cluster', async () => {
+    const lowFreeBytes = 2 ** 30;
+    assert.match((await describeStatus({ lowFreeBytes })).join(), /^The disk has only 1 GiB free\./);
+    const largestTopic = { name: 'load', obstacle: 'retention' } as const;
+    const full = { cause: { type: 'freeSpace' }, largestTopic, isTemporary: false } as const;
+    assert.deepEqual(await describeStatus({ lowFreeBytes, full }), [
+      'The cluster is full, and rejects writes. The disk is almost full. The largest topic is load. ' +
+        'Delete topics or messages. Or set its retention.bytes. Or free disk space.',
+    ]);
   });
 });

@@ -9,7 +9,6 @@ import type { ClusterOptions } from '../../../../src/cluster/broker/clusterOptio
 import { BrokerConfigs } from '../../../../src/cluster/broker/config/configs.ts';
 import type { ConnectedClient } from '../../../../src/cluster/broker/connection.ts';
 import type { Disk } from '../../../../src/cluster/broker/disk.ts';
-import type { DiskBudgetOptions } from '../../../../src/cluster/broker/diskBudget.ts';
 import { FaultInjectingNetwork } from '../../../../src/cluster/broker/faultInjectingNetwork.ts';
 import { LogMemory } from '../../../../src/cluster/broker/log/logMemory.ts';
 import type { Partition } from '../../../../src/cluster/broker/replica/partition.ts';
@@ -43,12 +42,10 @@ const defaultConfigs = {
 };
 
 export interface TestClusterOptions
-  extends Pick<ClusterOptions, 'memory' | 'saslMechanisms' | 'describeListeners' | 'listFormerConsumers'> {
+  extends Pick<ClusterOptions, 'memory' | 'saslMechanisms' | 'describeListeners' | 'limits'> {
   readonly nodes?: number;
   readonly configs?: Readonly<Record<string, string>>;
   readonly seed?: number;
-  readonly memoryLimitBytes?: number;
-  readonly diskBudget?: DiskBudgetOptions | undefined;
   readonly observer?: ClusterObserver;
   readonly authorizer?: AuthorizerOptions;
   readonly processingClockMs?: () => number;
@@ -76,22 +73,20 @@ export class TestCluster {
   now = startTime;
 
   constructor(options: TestClusterOptions = {}) {
-    const { nodes = 3, configs = {}, seed = 1, memoryLimitBytes, openDisk, observer, authorizer } = options;
+    const { nodes = 3, configs = {}, seed = 1, limits, openDisk, observer, authorizer } = options;
     this.cluster = new Cluster({
       endpoints: Array.from({ length: nodes }, (_, index) => ({ host: '127.0.0.1', port: 9092 + index })),
       configs: new BrokerConfigs({ ...defaultConfigs, ...configs }),
       now: this.now,
       random: seededRandom(seed),
       network: this.network,
-      ...(memoryLimitBytes === undefined ? {} : { memoryLimitBytes }),
+      ...(limits === undefined ? {} : { limits }),
       ...(openDisk === undefined ? {} : { openDisk }),
       ...(observer === undefined ? {} : { observer }),
       memory: options.memory ?? new LogMemory(),
       authorizer,
-      diskBudget: options.diskBudget,
       saslMechanisms: options.saslMechanisms ?? [],
       describeListeners: options.describeListeners,
-      listFormerConsumers: () => options.listFormerConsumers?.() ?? [],
       processingClockMs: options.processingClockMs,
     });
   }

@@ -343,40 +343,36 @@ describe('cluster tree', () => {
     assert.match(node('cluster', roots).view.description ?? '', /^2 faulty brokers/);
   });
 
-  it('shows memory usage in the tooltip, and a row when memory is full', () => {
+  it('shows memory usage in the tooltip, and the cause and the remedies of a full cluster in rows', () => {
     const limitBytes = 64 * 1024 * 1024;
-    const memory = { logBytes: 0, residentBytes: 0, limitBytes, heldBytes: limitBytes, droppedBytes: 0 };
-    const normal = node(
-      'cluster',
-      buildTree({ status: { ...running, memory: { ...memory, refusing: false } } }),
-    );
+    const memory = { logBytes: 0, residentBytes: 0, limitBytes, heldBytes: limitBytes };
+    const normal = node('cluster', buildTree({ status: { ...running, memory } }));
     assert.match(normal.view.tooltip ?? '', /\nMemory: 64 of 64 MiB$/);
     assert.equal(normal.view.description, '127.0.0.1:9092');
-    const rejectionReasons = ['The largest topic, ledger, has unlimited retention.'];
-    const full = node(
+    const largestTopic = { name: 'ledger', obstacle: 'openTransaction' } as const;
+    const full = { cause: { type: 'memoryLimit', limitBytes }, largestTopic, isTemporary: true } as const;
+    const [row] = node(
       'cluster',
-      buildTree({ status: { ...running, memory: { ...memory, refusing: true, rejectionReasons } } }),
+      buildTree({ status: { ...running, memory: { ...memory, full } } }),
+    ).children;
+    assert.deepEqual([row?.view.label, row?.view.collapsible], ['Full: writes are rejected', 'expanded']);
+    assert.deepEqual(
+      row?.children.map(({ view }) => view.label),
+      [
+        'Its memory limit is 64 MiB.',
+        'The largest topic is ledger.',
+        'End its open transaction.',
+        'Or delete topics.',
+        'Or restart with a higher limit.',
+        'A restart deletes all messages.',
+      ],
     );
-    assert.equal(full.children[0]?.view.label, 'The cluster rejects writes');
-    assert.match(full.children[0]?.view.tooltip ?? '', /ledger/);
-    assert.match(full.view.tooltip ?? '', /Memory is full, and producers get errors\./);
   });
 
-  it('shows the size on disk in its own row', () => {
-    const sizes = { logBytes: 0, residentBytes: 0, limitBytes: 0, heldBytes: 0, droppedBytes: 0 };
-    const memory = { ...sizes, refusing: false, diskBytes: 3 * 2 ** 30 };
+  it('shows the size on disk, and low disk space', () => {
+    const memory = { logBytes: 0, residentBytes: 0, limitBytes: 0, heldBytes: 0, diskBytes: 3 * 2 ** 30 };
     assert.equal(node('diskSize', buildTree({ status: { ...running, memory } })).view.label, '3 GiB on disk');
-  });
-
-  it('marks a trimmed topic and low disk space', () => {
-    const sizes = { logBytes: 0, residentBytes: 0, limitBytes: 2 ** 30, heldBytes: 0, droppedBytes: 1 };
-    const trimmedTopics = [{ name: orders, droppedBytes: 1, cause: 'diskLimit' }] as const;
-    const memory = { ...sizes, refusing: false, diskBytes: 2 ** 30, lowFreeBytes: 2 ** 32, trimmedTopics };
-    const tree = buildTree({ status: { ...running, memory } });
-    const { description, tooltip, icon } = node(`topic ${orders}`, tree).view;
-    assert.match(description ?? '', /trimmed/);
-    assert.equal(icon, 'history', 'a long name can hide the description');
-    assert.match(tooltip ?? '', /deleted the oldest messages.*disk limit of 1 GiB/);
+    const tree = buildTree({ status: { ...running, memory: { ...memory, lowFreeBytes: 2 ** 32 } } });
     assert.equal(node('diskSize', tree).view.description, 'low disk space');
   });
 

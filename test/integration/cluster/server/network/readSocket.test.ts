@@ -44,7 +44,7 @@ describe('readSocket', () => {
     assert.equal(buffers[0], buffers[1]);
   });
 
-  it('leaves the responses to a slow consumer intact while their records are evicted', async () => {
+  it('leaves the responses to a slow consumer intact while their records are deleted', async () => {
     server = await startCluster(
       {
         ports: [0],
@@ -52,7 +52,8 @@ describe('readSocket', () => {
         defaultPartitions: 1,
         defaultReplicationFactor: 1,
         memoryLimitMebibytes: 32,
-        topics: [{ name: 'orders', partitions: 1 }],
+        diskLimitMebibytes: 0,
+        topics: [{ name: 'orders', partitions: 1, configs: { 'retention.bytes': '1000000' } }],
       },
       { onFailure: assert.ifError, log: () => {}, memoryChanged: () => {} },
     );
@@ -70,7 +71,10 @@ describe('readSocket', () => {
     await eventually('the fetch has arrived', () => server?.requests[0] === requestCount + 1 || undefined);
     for (let index = storedCount; index < 2 * storedCount; index++)
       await Promise.all(producers.map((producer) => produce(producer, index)));
-    assert.ok(server.memory.droppedBytes >= storedCount * createValue(0).length);
+    assert.ok(
+      server.memory.logBytes < 2 * storedCount * createValue(0).length,
+      'the first records were deleted',
+    );
 
     consumer.socket.resume();
     const values = decodeValues((await readResponse()).responses[0]?.partitions[0]?.records);

@@ -1,7 +1,10 @@
 /** Tests the scheduling of the log cleaner: the order of logs, incremental steps and the backoff. */
 import assert from 'node:assert/strict';
 import { BrokerConfigs } from '../../../../../src/cluster/broker/config/configs.ts';
+import { ClusterLimit } from '../../../../../src/cluster/broker/limit/clusterLimit.ts';
+import { StoredTopics } from '../../../../../src/cluster/broker/limit/storedTopics.ts';
 import type { Log } from '../../../../../src/cluster/broker/log/log.ts';
+import { LogMemory } from '../../../../../src/cluster/broker/log/logMemory.ts';
 import { LogCleaner } from '../../../../../src/cluster/broker/replica/logCleaner.ts';
 import { Partition } from '../../../../../src/cluster/broker/replica/partition.ts';
 import { Timers } from '../../../../../src/cluster/broker/timers.ts';
@@ -36,13 +39,10 @@ class CleaningNode {
     });
     const cleaner = new LogCleaner({
       timers: this.timers,
-      limit: {
-        negligibleBytes: 0,
-        getRoomBytes: () => Number.POSITIVE_INFINITY,
-        listReplicaLogs: () => [],
-        listStoppedLogs: () => [],
-        wakeCleaners: () => {},
-      },
+      limit: new ClusterLimit(
+        { memoryLimitBytes: Infinity },
+        { memory: new LogMemory(), topics: new StoredTopics(() => []), nodeCount: 1, now: () => 0 },
+      ),
       configs: new BrokerConfigs({ 'log.cleaner.backoff.ms': String(backoffMs) }),
       partitions: () => this.partitions.filter((partition) => !this.removedPartitions.has(partition)),
       hasPartition: (partition) => !this.removedPartitions.has(partition),

@@ -6,12 +6,12 @@ import assert from 'node:assert/strict';
 import { BrokerConfigs } from '../../../../../src/cluster/broker/config/configs.ts';
 import { MetadataImage } from '../../../../../src/cluster/broker/controller/metadataImage.ts';
 import { Disk } from '../../../../../src/cluster/broker/disk.ts';
+import { ClusterLimit } from '../../../../../src/cluster/broker/limit/clusterLimit.ts';
+import { StoredTopics } from '../../../../../src/cluster/broker/limit/storedTopics.ts';
 import { LogMemory } from '../../../../../src/cluster/broker/log/logMemory.ts';
-import { MemoryLimit } from '../../../../../src/cluster/broker/memoryLimit.ts';
 import { Purgatory } from '../../../../../src/cluster/broker/purgatory.ts';
 import type { Partition } from '../../../../../src/cluster/broker/replica/partition.ts';
 import { ReplicaManager } from '../../../../../src/cluster/broker/replica/replicaManager.ts';
-import { StoredTopics } from '../../../../../src/cluster/broker/storedTopics.ts';
 import { Timers } from '../../../../../src/cluster/broker/timers.ts';
 import { errorCodes } from '../../../../../src/formats/protocol/errors.ts';
 import type { alterPartitionApi } from '../../../../../src/formats/protocol/messages/alterPartition.ts';
@@ -44,13 +44,10 @@ class TestLeader {
       timers: this.timers,
       image: this.image,
       purgatory: new Purgatory(this.timers),
-      memoryLimit: new MemoryLimit({
-        listFormerConsumers: () => [],
-        now: () => 0,
-        limitBytes: Infinity,
-        memory: new LogMemory(),
-        topics: new StoredTopics(() => []),
-      }),
+      limit: new ClusterLimit(
+        { memoryLimitBytes: Infinity },
+        { memory: new LogMemory(), topics: new StoredTopics(() => []), nodeCount: 1, now: () => 0 },
+      ),
       brokerEpoch: () => 7,
       clusterId: () => 'c',
       sendToController: (_api, _version, body, reply) => {

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { Log } from '../../../../../src/cluster/broker/log/log.ts';
 import { defaultLogConfig } from '../../../../../src/cluster/broker/log/logConfig.ts';
-import { SegmentCutter } from '../../../../../src/cluster/broker/log/segmentCutter.ts';
 import { decodeEpochCheckpoint } from '../../../../../src/cluster/broker/storage/checkpointFile.ts';
 import { LogCopies } from '../../../../../src/cluster/broker/storage/logCopies.ts';
 import { type LogRecoveryResult, recoverLog } from '../../../../../src/cluster/broker/storage/logRecovery.ts';
@@ -23,7 +22,7 @@ const startName = 't-0/start';
 /** One operation in a random sequence. */
 type Step =
   | { readonly kind: 'append'; readonly sizes: readonly number[] }
-  | { readonly kind: 'newEpoch' | 'truncate' | 'advance' | 'cut' | 'restart'; readonly where: number }
+  | { readonly kind: 'newEpoch' | 'truncate' | 'advance' | 'restart'; readonly where: number }
   | { readonly kind: 'retain'; readonly bytes: number };
 
 const step: fc.Arbitrary<Step> = fc.oneof(
@@ -37,7 +36,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   {
     weight: 4,
     arbitrary: fc.record({
-      kind: fc.constantFrom('newEpoch' as const, 'truncate' as const, 'advance' as const, 'cut' as const),
+      kind: fc.constantFrom('newEpoch' as const, 'truncate' as const, 'advance' as const),
       where: fc.nat(1000),
     }),
   },
@@ -107,9 +106,6 @@ class History {
       }
       case 'advance':
         log.advanceLogStartOffset(log.logStartOffset + (operation.where % (span + 3)));
-        break;
-      case 'cut':
-        log.cutBefore(log.logStartOffset + (operation.where % (span + 1)), new SegmentCutter());
         break;
       case 'restart':
         log.truncateFullyAndStartAt(operation.where);

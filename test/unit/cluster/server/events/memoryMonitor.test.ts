@@ -1,57 +1,45 @@
-/**
- * Tests memory reporting: a log line when a condition starts or ends, and an update when the usage changes.
- */
+/** Tests when the usage of the limits is reported, and its log lines. */
 import assert from 'node:assert/strict';
-import type { MemoryUsage } from '../../../../../src/cluster/broker/memoryUsage.ts';
+import type { LimitUsage } from '../../../../../src/base/kafka/limitStatus.ts';
 import { MemoryMonitor } from '../../../../../src/cluster/server/events/memoryMonitor.ts';
 
-const mebibyte = 1024 * 1024;
-const normalUsage: MemoryUsage = {
-  limitBytes: 64 * mebibyte,
-  heldBytes: 10 * mebibyte,
-  droppedBytes: 0,
-  refusing: false,
-};
+const mebibyte = 2 ** 20;
+const inMemory = { limitBytes: 16 * mebibyte, heldBytes: mebibyte };
+const inFiles = { ...inMemory, diskBytes: 3, overflow: { limitBytes: 64 * mebibyte, heldBytes: 1 } };
+
+/** Returns the lines of each report, one second apart. */
+function report(...usages: readonly LimitUsage[]): readonly (readonly string[] | undefined)[] {
+  const monitor = new MemoryMonitor();
+  return usages.map((usage, index) => monitor.check(usage, index * 1_000)?.lines);
+}
 
 describe('MemoryMonitor', () => {
-  it('reports the usage initially and when it changes by a mebibyte, at most once per second', () => {
+  it('reports a change of at least 1 MiB in memory or in files', () => {
+    const grown = [1, mebibyte].map((bytes) => ({ ...inMemory, heldBytes: mebibyte + bytes }));
+    assert.deepEqual(report(inMemory, ...grown), [[], undefined, []]);
+    assert.deepEqual(report(inFiles, { ...inFiles, diskBytes: 2 * mebibyte }, inMemory).slice(1), [[], []]);
+  });
+
+  it('reports at most once per second', () => {
     const monitor = new MemoryMonitor();
-    assert.deepEqual(monitor.check(normalUsage, 0), { lines: [] });
-    const increasedUsage = { ...normalUsage, heldBytes: 12 * mebibyte };
-    assert.equal(monitor.check(increasedUsage, 999), undefined);
-    assert.deepEqual(monitor.check(increasedUsage, 1_000), { lines: [] });
-    assert.equal(
-      monitor.check({ ...increasedUsage, heldBytes: increasedUsage.heldBytes + 1 }, 5_000),
+    monitor.check(inMemory, 0);
+    assert.equal(monitor.check(inFiles, 999), undefined);
+  });
+
+  it('logs the first use of the disk and low disk space once', () => {
+    const low = { ...inFiles, lowFreeBytes: 100 * mebibyte };
+    assert.deepEqual(report(inFiles, inFiles, low, low), [
+      ['the memory limit of 16 MiB is reached, so new messages go to temporary files, up to 64 MiB'],
       undefined,
-    );
+      ['the disk has only 100 MiB free'],
+      undefined,
+    ]);
   });
 
-  it('logs each trimmed topic once', () => {
-    const monitor = new MemoryMonitor();
-    const trim = (...names: string[]): MemoryUsage => ({
-      ...normalUsage,
-      trimmedTopics: names.map((name) => ({ name, droppedBytes: 1, cause: 'memoryLimit' })),
-    });
-    const line = 'memory: near the limit of 64 MiB; the oldest messages are now deleted from';
-    assert.deepEqual(monitor.check(trim('a'), 0)?.lines, [`${line} a`]);
-    assert.deepEqual(monitor.check(trim('a', 'b', 'c'), 1_000)?.lines, [`${line} b`, `${line} c`]);
-    assert.equal(monitor.check(trim('a', 'b', 'c'), 2_000), undefined);
-  });
-
-  it('logs each stage of low disk space once', () => {
-    const monitor = new MemoryMonitor();
-    const low = { ...normalUsage, limitCause: 'diskLimit', lowFreeBytes: 4_000 * mebibyte } as const;
-    assert.match(monitor.check(low, 0)?.lines[0] ?? '', /only 4000 MiB free; when the disk is almost full/);
-    assert.equal(monitor.check({ ...low, lowFreeBytes: 3_000 * mebibyte }, 1_000), undefined);
-    assert.match(monitor.check({ ...low, limitCause: 'freeSpace' }, 2_000)?.lines[0] ?? '', /from now on/);
-  });
-
-  it('logs when producers are rejected, and when they are accepted again', () => {
-    const monitor = new MemoryMonitor();
-    monitor.check(normalUsage, 0);
-    const full = { ...normalUsage, heldBytes: 64 * mebibyte, refusing: true, rejectionReasons: ['Full.'] };
-    assert.match(monitor.check(full, 1_000)?.lines[0] ?? '', /producers get errors: Full/);
-    assert.equal(monitor.check(full, 2_000), undefined);
-    assert.match(monitor.check(normalUsage, 3_000)?.lines[0] ?? '', /in use; producers can publish again/);
+  it('logs the start and the end of the rejections', () => {
+    const full = { ...inMemory, full: { cause: { type: 'freeSpace' }, isTemporary: true } } as const;
+    const [first, second, third] = report(full, structuredClone(full), inMemory);
+    assert.match(first?.join() ?? '', /^The cluster is full, and rejects writes\. The disk is almost full\./);
+    assert.deepEqual([second, third], [undefined, ['the cluster accepts writes again']]);
   });
 });

@@ -24,14 +24,12 @@ describe('ConsumerTracker', () => {
   let nowMs: number;
   let isReconnecting: boolean;
   let isProcessRunning: boolean;
-  let lookupCount: number;
 
   beforeEach(() => {
-    [members, nowMs, isReconnecting, isProcessRunning, lookupCount] = [new Set(), 0, false, true, 0];
+    [members, nowMs, isReconnecting, isProcessRunning] = [new Set(), 0, false, true];
     tracker = new ConsumerTracker({
       now: () => nowMs,
       hasMember(_groupId, memberId) {
-        lookupCount++;
         return members.has(memberId);
       },
       findTopicName: (topicId) => `topic-${topicId}`,
@@ -71,14 +69,9 @@ describe('ConsumerTracker', () => {
     tracker.onGroupLoaded({ groupId, kind: 'classic', state: 'Stable', members: loaded, offsets: [] });
   }
 
-  /** Describes all but the active members, and checks that the limit receives the same judgement. */
+  /** Describes all but the active members. */
   function judge(): readonly string[] {
     const { memberIds, absent = [], rejoinWaitMs } = tracker.judgeGroup(groupId);
-    const former = absent.filter(({ memberId }) => !members.has(memberId));
-    assert.deepEqual(
-      tracker.listFormerConsumers(),
-      former.map(({ clientId, topics }) => ({ groupId, clientId, topics })),
-    );
     assert.equal(rejoinWaitMs === 0, absent.length === 0);
     return [
       ...memberIds.map((memberId) => `${memberId} stopped`),
@@ -105,7 +98,7 @@ describe('ConsumerTracker', () => {
     members.clear();
     wait(hourSeconds);
     assert.deepEqual(judge(), ['a connected']);
-    assert.deepEqual(tracker.listFormerConsumers(), [{ groupId, clientId: 'app', topics: ['orders'] }]);
+    assert.deepEqual(tracker.judgeGroup(groupId).absent?.[0]?.topics, ['orders']);
     assert.deepEqual(tracker.judgeGroup('stock').absent, []);
   });
 
@@ -282,17 +275,9 @@ describe('ConsumerTracker', () => {
       const connection = connect();
       send(connection, api, { memberId: 'a', memberEpoch: 0, ...fields }, response);
       send(connection, api, { memberId: 'a', memberEpoch: 1 }, { assignment: { topicPartitions: [] } });
-      assert.deepEqual(tracker.listFormerConsumers()[0]?.topics, ['orders', 'topic-7']);
+      assert.deepEqual(tracker.judgeGroup(groupId).absent?.[0]?.topics, ['orders', 'topic-7']);
       send(connection, api, { memberId: 'a', memberEpoch: -1 });
       assert.deepEqual(judge(), []);
     });
   }
-
-  it('looks up no stopped consumer for the limit', () => {
-    for (let index = 0; index < 1_000; index++) leave(`app-${index}`, join(`app-${index}`));
-    join('a');
-    lookupCount = 0;
-    tracker.listFormerConsumers();
-    assert.equal(lookupCount, 1);
-  });
 });

@@ -26,8 +26,7 @@ describe('runControlCommand', () => {
         residentBytes: 2,
         limitBytes: 3,
         heldBytes: 4,
-        droppedBytes: 5,
-        refusing: true,
+        full: { cause: { type: 'freeSpace' }, isTemporary: true },
       },
       killNode: (id) => void calls.push(`kill ${id}`),
       stopNode: async (id) => void calls.push(`stop ${id}`),
@@ -120,7 +119,7 @@ describe('runControlCommand', () => {
         'broker 1 127.0.0.1:9092 running',
         'broker 2 127.0.0.1:9093 running slow=150 faults: Fetch delay=9 2',
         'broker 3 127.0.0.1:9094 killed isolated',
-        'memory log=1 resident=2 limit=3 held=4 dropped=5 refusing=yes\n',
+        'memory log=1 resident=2 limit=3 held=4 refusing=yes\nnote: The cluster is full, and rejects writes. The disk is almost full. Or free disk space.\n',
       ].join('\n'),
     );
   });

@@ -5,10 +5,11 @@ import { join } from 'node:path';
 import { Disk } from '../../../../../src/cluster/broker/disk.ts';
 import { defaultLogConfig } from '../../../../../src/cluster/broker/log/logConfig.ts';
 import { type ExportedDisk, exportDisk } from '../../../../../src/cluster/broker/storage/exportDisk.ts';
-import { readMemoryFile, saveCompleteFile } from '../../../../../src/cluster/server/storage/memoryFile.ts';
+import { saveCompleteFile } from '../../../../../src/cluster/server/storage/memoryFile.ts';
 import { encodeBatch } from '../../../../../src/formats/protocol/records.ts';
 import { useFileSystemDoubles } from '../../../fileSystemDoubles.ts';
 import { noon } from '../../broker/log/batches.ts';
+import { readMemoryFile } from './readMemoryFile.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const orders = { id: 'KhO9arq8kuLj1Hsp48vkng', name: 'orders' };

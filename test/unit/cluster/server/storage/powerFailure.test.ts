@@ -11,7 +11,6 @@ import { segmentName } from '../../../../../src/cluster/broker/storage/segmentFi
 import type { Storage } from '../../../../../src/cluster/broker/storage/storage.ts';
 import { StorageQueue } from '../../../../../src/cluster/broker/storage/storageQueue.ts';
 import { FileStorage } from '../../../../../src/cluster/server/storage/fileStorage.ts';
-import { readMemoryFile } from '../../../../../src/cluster/server/storage/memoryFile.ts';
 import { Persistence } from '../../../../../src/cluster/server/storage/persistence.ts';
 import {
   exportRunningCluster,
@@ -31,6 +30,7 @@ import { deleteTopic } from '../../broker/storage/storedNodes.ts';
 import { TestCluster } from '../../broker/testCluster.ts';
 import { cleanOnDisk } from './cleanOnDisk.ts';
 import { type DiskImage, ForgetfulDisk, writeImage } from './forgetfulDisk.ts';
+import { readMemoryFile } from './readMemoryFile.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const topic = { id: 'KhO9arq8kuLj1Hsp48vkng', name: '__consumer_offsets' };

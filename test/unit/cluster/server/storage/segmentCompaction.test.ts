@@ -2,14 +2,13 @@
 // @slow
 
 import assert from 'node:assert/strict';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findCleanableRange } from '../../../../../src/cluster/broker/log/cleanableRange.ts';
 import { CleaningRound } from '../../../../../src/cluster/broker/log/cleaningRound.ts';
 import type { Log } from '../../../../../src/cluster/broker/log/log.ts';
 import { defaultLogConfig, type LogConfig } from '../../../../../src/cluster/broker/log/logConfig.ts';
 import { segmentParts } from '../../../../../src/cluster/broker/log/segment.ts';
-import { SegmentCutter } from '../../../../../src/cluster/broker/log/segmentCutter.ts';
 import { segmentName } from '../../../../../src/cluster/broker/storage/segmentFiles.ts';
 import { Persistence } from '../../../../../src/cluster/server/storage/persistence.ts';
 import { isControl } from '../../../../../src/formats/protocol/recordBatch.ts';
@@ -90,46 +89,21 @@ describe('the compaction of a log on disk', () => {
     });
   }
 
-  it('compacts the rest of a segment that trimming cuts during a round', async () => {
-    log().updateConfigs({ ...configs, segmentBytes: 4_000_000 });
-    append(log(), ...['a', 'b', 'b'].map(createLargeBatch));
-    log().closeActiveSegment();
-    append(log(), createLargeBatch('c'));
-    await compact((stepCount) => {
-      if (stepCount === 1) log().cutBefore(1, new SegmentCutter());
-    });
-    assert.equal(log().firstDirtyOffset, 1);
-    await compact();
-    assert.deepEqual(readRecords(), ['2:b', '3:c']);
-  });
-
   for (const offset of [1, 2, 3]) {
-    it(`recovers from a kill while a compacted segment is cut at offset ${offset}`, async () => {
+    it(`opens the files of a release that was killed while it cut a compacted segment at offset ${offset}`, async () => {
       log().updateConfigs({ ...configs, segmentBytes: 4_000_000 });
       append(log(), ...['a', 'b', 'b', 'b'].map(createLargeBatch));
       log().closeActiveSegment();
       await compact();
       const original = readFileSync(firstFile('log'));
-      log().cutBefore(offset, new SegmentCutter());
+      const lastBatch = allBatches(log()).at(-1) ?? assert.fail();
       await persistence.close();
-      writeFileSync(firstFile('log'), original);
+      writeFileSync(join(firstFile('log'), '..', `${segmentName(offset)}.log`), lastBatch);
       await open();
       const batches = log().segments.flatMap((segment) => [...segmentParts(segment)]);
       assert.ok(Buffer.concat(batches).equals(original));
     });
   }
-
-  it('only moves the log start if trimming cannot read a segment', async () => {
-    log().updateConfigs({ ...configs, segmentBytes: 4_000_000 });
-    append(log(), ...['a', 'b', 'c'].map(createLargeBatch));
-    await persistence.close();
-    await open();
-    const original = readFileSync(firstFile('log'));
-    rmSync(firstFile('log'));
-    log().cutBefore(1, new SegmentCutter());
-    writeFileSync(firstFile('log'), original);
-    assert.deepEqual(readRecords(), ['1:b', '2:c']);
-  });
 
   describe('its saved progress', () => {
     const checkpointFile = (): string => join(firstFile('log'), '..', 'cleaner-checkpoint');

@@ -281,7 +281,7 @@ describe('a log on disk with a small cache', () => {
     const file = join(directory(), 'snapshots', 'saved');
     const conversion = { to: 'file', file, directory: directory() } as const;
     const restore = (limitBytes: number): Promise<void> =>
-      streamSnapshot(file, { nodeIds, limitBytes, log: () => {} }, (nodes) =>
+      streamSnapshot(file, { nodeIds, limitBytes, log: () => {} }, ({ nodes }) =>
         stageRestore(options(), nodes, 'cluster'),
       );
     await restart(async () => {

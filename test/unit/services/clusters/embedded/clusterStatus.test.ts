@@ -19,8 +19,6 @@ function withMemory(memory: Partial<MemoryStatus>): ClusterStatus {
     logBytes: 0,
     residentBytes: 0,
     limitBytes: 1024 * mebibyte,
-    droppedBytes: 0,
-    refusing: false,
   };
   const status = running('running', 'running');
   assert.ok(status.kind === 'running');
@@ -71,33 +69,19 @@ describe('status bar', () => {
     assert.doesNotMatch(statusBarView({ ...status, nodes }, l10n).tooltip, /No majority/);
   });
 
-  it('shows memory usage and reports when old messages were deleted', () => {
-    const quiet = statusBarView(withMemory({}), l10n);
-    assert.match(quiet.tooltip, /\nMemory: 812 of 1024 MiB$/);
-    const dropping = statusBarView(withMemory({ droppedBytes: 1 }), l10n);
-    assert.match(dropping.tooltip, /Memory: 812 of 1024 MiB\. The oldest messages were deleted/);
-    assert.deepEqual([dropping.text, dropping.severity], ['$(server) Kafka: 2 brokers', 'none']);
+  it('shows the memory usage', () => {
+    const view = statusBarView(withMemory({}), l10n);
+    assert.match(view.tooltip, /\nMemory: 812 of 1024 MiB$/);
+    assert.equal(view.severity, 'none');
   });
 
-  it('warns while producers are rejected because memory is full', () => {
+  it('warns while the cluster is full', () => {
     const view = statusBarView(
-      withMemory({ droppedBytes: 1, refusing: true, rejectionReasons: ['Full.'] }),
-      l10n,
-    );
-    assert.deepEqual([view.text, view.severity], ['$(warning) Kafka: memory full', 'warning']);
-    assert.match(view.tooltip, /Memory: .*producers get errors/i);
-  });
-
-  it('warns while a backlog rejects the writes to one topic, and names its group', () => {
-    const slowed = { name: 'orders', groupId: 'billing' };
-    assert.equal(statusBarView(withMemory({ throttledTopics: [slowed] }), l10n).severity, 'none');
-    const throttledTopics = [{ ...slowed, rejectionReason: 'Behind.' }];
-    const view = statusBarView(
-      withMemory({ refusing: true, rejectionReasons: ['Behind.'], throttledTopics }),
+      withMemory({ full: { cause: { type: 'freeSpace' }, isTemporary: true } }),
       l10n,
     );
     assert.deepEqual([view.text, view.severity], ['$(warning) Kafka: writes rejected', 'warning']);
-    assert.match(view.tooltip, /Writes to orders are rejected\n.*billing/);
+    assert.match(view.tooltip, /The disk is almost full/);
   });
 
   it('shows the reason for a failure', () => {

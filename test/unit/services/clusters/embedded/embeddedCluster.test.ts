@@ -27,8 +27,6 @@ const memory: MemoryStatus = {
   residentBytes: 0,
   limitBytes: 100,
   heldBytes: 1,
-  droppedBytes: 0,
-  refusing: false,
 };
 
 type Reply = (message: ControlMessage) => ControlEvent | undefined;

@@ -64,13 +64,11 @@ describe('server options', () => {
     assert.deepEqual(toServerOptions(persistent, directory).storage, {
       directory,
       flush: 'os',
-      limitMebibytes: undefined,
     });
     const alwaysFlush = { ...persistent, flush: 'always' } as const;
     assert.deepEqual(toServerOptions(alwaysFlush, directory).storage, {
       directory,
       flush: 'always',
-      limitMebibytes: undefined,
     });
     const invalid = { ...persistent, persistence: 'disk', flush: 7 } as unknown as typeof persistent;
     assert.equal(toServerOptions(invalid, directory).storage?.flush, 'os');

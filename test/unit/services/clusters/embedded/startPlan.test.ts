@@ -59,10 +59,13 @@ describe('planStart', () => {
   });
 
   it('gives the options of eddy broker --fast-rejoin if no setting is set', () => {
-    const expected = addFileListeners(mergeServerOptions(file, { fastRejoin: true }), {
-      content: file,
-      root: '/shop',
-    });
+    const expected = addFileListeners(
+      mergeServerOptions(file, { fastRejoin: true, diskLimitMebibytes: undefined }),
+      {
+        content: file,
+        root: '/shop',
+      },
+    );
     assert.deepEqual(planStart(sources(file)).options, {
       ...expected,
       clusterFile: '/shop/.eddy/cluster.json',

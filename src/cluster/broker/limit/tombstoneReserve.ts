@@ -1,23 +1,27 @@
 /** Lets tombstones exceed a limit by a bounded amount, because they make room in a compacted topic. */
-import { batchPositions, batchView, RecordError } from '../../formats/protocol/recordBatch.ts';
-import { decodeRecords } from '../../formats/protocol/records.ts';
-import type { Log } from './log/log.ts';
+import { batchPositions, batchView, RecordError } from '../../../formats/protocol/recordBatch.ts';
+import { decodeRecords } from '../../../formats/protocol/records.ts';
+import type { Log } from '../log/log.ts';
 
-/** Coordinators can exceed the limit by more, so groups keep working. */
 const reserveRatio = 1 / 8;
 const maxReserveBytes = 32 * 1024 * 1024;
 
 export class TombstoneReserve {
+  readonly #sizeBytes: number;
   #spentBytes = 0;
   /** The cluster's size before the first tombstone in the reserve. */
   #startBytes = 0;
 
+  constructor(limitBytes: number) {
+    this.#sizeBytes = Math.min(limitBytes * reserveRatio, maxReserveBytes);
+  }
+
   /** Returns false if the tombstones do not fit. */
-  take(bytes: number, usedBytes: number, limitBytes: number): boolean {
+  take(bytes: number, usedBytes: number): boolean {
     // The space that compaction has freed returns to the reserve.
     this.#spentBytes = Math.min(this.#spentBytes, Math.max(0, usedBytes - this.#startBytes));
     if (this.#spentBytes === 0) this.#startBytes = usedBytes;
-    if (this.#spentBytes + bytes > Math.min(limitBytes * reserveRatio, maxReserveBytes)) return false;
+    if (this.#spentBytes + bytes > this.#sizeBytes) return false;
     this.#spentBytes += bytes;
     return true;
   }

@@ -1,20 +1,18 @@
 /**
- * Requests the compaction of topics that approach a limit, regardless of their dirty ratio. It closes their
- * active segments, because a topic whose writes are rejected would never roll them.
+ * Requests the compaction of topics that would soon fill the cluster, regardless of their dirty ratio. It
+ * closes their active segments, because a topic whose writes are rejected would never roll them.
  */
 import { addTo } from '../../../base/collections/multimap.ts';
 import { sumSizeBytes } from '../log/cleanableRange.ts';
 import type { Log } from '../log/log.ts';
-import type { MemoryLimit } from '../memoryLimit.ts';
-import type { Partition } from './partition.ts';
-
-export type CompactionLimit = Pick<
-  MemoryLimit,
-  'negligibleBytes' | 'getRoomBytes' | 'listReplicaLogs' | 'listStoppedLogs' | 'wakeCleaners'
->;
+import type { Partition } from '../replica/partition.ts';
+import type { ClusterLimit } from './clusterLimit.ts';
 
 /** A smaller topic keeps its older values, because removing them would not help. */
 const minTopicBytes = 64 * 1024;
+/** So do the smallest topics of a broker, up to this share of the limit together. */
+const negligibleRatio = 1 / 512;
+const maxNegligibleBytes = 2 * 1024 * 1024;
 /** After a round that freed nothing, the next one waits this long, unless much of the log is new. */
 const pauseMs = 10_000;
 const minNewRatioDuringPause = 1 / 16;
@@ -27,28 +25,32 @@ const maxStoppedRatio = 1 / 8;
  */
 export function requestEarlyCompaction(
   partitions: Iterable<Partition>,
-  limit: CompactionLimit,
+  limit: ClusterLimit,
   now: number,
 ): void {
   const topics = [...groupByTopic(partitions)].map(([topicId, replicas]) => {
     return { topicId, replicas, sizeBytes: sumSizeBytes(replicas.map(({ log }) => log)) };
   });
+  const negligibleBytes = Math.min(limit.capacityBytes * negligibleRatio, maxNegligibleBytes);
   let totalBytes = 0;
   for (const { topicId, replicas, sizeBytes } of topics.sort((a, b) => a.sizeBytes - b.sizeBytes)) {
     if (sizeBytes < minTopicBytes) continue;
     totalBytes += sizeBytes;
-    if (totalBytes <= limit.negligibleBytes) continue;
-    const roomBytes = limit.getRoomBytes(topicId);
+    if (totalBytes <= negligibleBytes) continue;
+    const roomBytes = limit.getRoomBytes();
     if (sizeBytes < roomBytes) continue;
     if (replicas.reduce((sum, { log }) => sum + measureNewBytes(log), 0) < roomBytes) continue;
     for (const { log, index } of replicas) {
-      if (measureSharedBytes(log, limit.listStoppedLogs(topicId, index)) > log.sizeBytes * maxStoppedRatio)
+      if (
+        measureSharedBytes(log, limit.topics.listStoppedLogs(topicId, index)) >
+        log.sizeBytes * maxStoppedRatio
+      )
         continue;
       if (roomBytes === 0) removeExpiredTombstones(log, now);
       if (!hasEnoughNewRecords(log, now)) continue;
       // Until all replicas are compacted, the memory holds both the old and the new buffers.
-      limit.listReplicaLogs(topicId, index).forEach(compactToEnd);
-      limit.wakeCleaners();
+      limit.topics.listReplicaLogs(topicId, index).forEach(compactToEnd);
+      for (const broker of limit.topics.runningBrokers) broker.replicas.cleaner?.wake();
     }
   }
 }

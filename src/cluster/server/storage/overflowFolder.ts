@@ -1,0 +1,82 @@
+/**
+ * The private folder for the files of a temporary cluster. It is created with the first write, in the user's
+ * cache folder, because the system's temporary folder can be memory. A lock file beside it names its process,
+ * so that a later start can remove it after a crash.
+ */
+import { randomUUID } from 'node:crypto';
+import { closeSync, existsSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { listAncestors } from '../../../base/files/listAncestors.ts';
+import { readdir, rm } from '../../../base/files/retryingFs.ts';
+import { getUserCacheFolder } from '../../../base/files/userCacheFolder.ts';
+import {
+  formatCurrentProcess,
+  isRunningLocally,
+  readLockHolder,
+} from '../../../base/storedData/lockHolder.ts';
+import { readFreeBytes } from '../../../base/storedData/readFreeBytes.ts';
+
+const lockSuffix = '.lock';
+
+export class OverflowFolder {
+  readonly path = join(getParentFolder(), randomUUID());
+  /** The open lock file, which shows on Windows that the process is running. */
+  #lock: number | undefined;
+
+  /** Does nothing if the folder exists. */
+  create(): void {
+    if (this.#lock === undefined) {
+      createFolders(dirname(this.path));
+      this.#lock = createLock(this.path + lockSuffix);
+    }
+    createFolders(this.path);
+  }
+
+  readFreeBytes(): number {
+    return readFreeBytes(listAncestors(this.path).find((folder) => existsSync(folder)) ?? this.path);
+  }
+
+  async remove(): Promise<void> {
+    if (this.#lock === undefined) return;
+    closeSync(this.#lock);
+    this.#lock = undefined;
+    await removeWithLock(this.path);
+  }
+}
+
+/** Removes the folders of the processes that have ended. A folder that fails is left to the next start. */
+export async function removeAbandonedFolders(): Promise<void> {
+  const parent = getParentFolder();
+  const names = await readdir(parent).catch(() => []);
+  const locks = names.filter((name) => name.endsWith(lockSuffix));
+  await Promise.allSettled(locks.map((name) => removeIfAbandoned(join(parent, name))));
+}
+
+async function removeIfAbandoned(lockPath: string): Promise<void> {
+  const holder = await readLockHolder(lockPath);
+  // A process on another host cannot be checked, and this process can run several clusters.
+  if (holder === undefined || holder.otherHost !== undefined || holder.text === formatCurrentProcess())
+    return;
+  if (!isRunningLocally(holder)) await removeWithLock(lockPath.slice(0, -lockSuffix.length));
+}
+
+/** The lock is last, so that a later start continues an interrupted removal. */
+async function removeWithLock(folder: string): Promise<void> {
+  await rm(folder, { recursive: true, force: true });
+  await rm(folder + lockSuffix, { force: true });
+}
+
+/** Node's recursive `mkdir` can loop forever. See `makeDirectory`. */
+function createFolders(path: string): void {
+  for (const folder of listAncestors(path).toReversed())
+    if (!existsSync(folder)) mkdirSync(folder, { mode: 0o700 });
+}
+
+function createLock(path: string): number {
+  writeFileSync(path, formatCurrentProcess(), { mode: 0o600 });
+  return openSync(path, 'r');
+}
+
+export function getParentFolder(): string {
+  return resolve(process.env.EDDY_CACHE_DIR || getUserCacheFolder(), 'overflow');
+}
