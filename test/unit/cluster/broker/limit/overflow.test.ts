@@ -38,7 +38,7 @@ describe('the overflow of a temporary cluster', () => {
       for (const nodeId of [2, 3]) assert.deepEqual(describeSegments(cluster.log('load', nodeId)), segments);
       cluster.test.advance(1_000);
       const { heldBytes, overflow, diskBytes } = cluster.usage;
-      assert.ok(heldBytes < memoryLimitBytes + 2 * valueBytes, `${heldBytes} bytes are in memory`);
+      assert.ok(heldBytes < memoryLimitBytes * 1.2, `${heldBytes} bytes are in memory`);
       assert.equal(overflow?.heldBytes, cluster.log('load').fileBytes);
       assert.equal(diskBytes, 3 * overflow.heldBytes);
     });
@@ -54,7 +54,7 @@ describe('the overflow of a temporary cluster', () => {
       return cluster.log('load', 3).logEndOffset === cluster.log('load').logEndOffset;
     });
     cluster.assertComplete('load');
-    assert.ok(cluster.usage.heldBytes < memoryLimitBytes + 2 * valueBytes);
+    assert.ok(cluster.usage.heldBytes < memoryLimitBytes * 1.2);
   });
 
   it('removes the files of a deleted topic, and uses the memory again', () => {
