@@ -53,13 +53,9 @@ export function renderHistogram(input: HistogramInput): TemplateResult {
   const selectedCount = brush === undefined ? 0 : sum(counts.slice(brush.from, brush.until));
   return html`<div class="histo" role="group" aria-label=${label} data-region tabindex="-1">
     <div class="cap">
-      <b title=${l10n.t('Estimated from offsets. If timestamps are out of order, the chart can show false gaps and bursts.')}>${l10n.t('Messages per {0} (estimate)', formatBucketWidth(stepMs))}</b>
-      ${
-        brush === undefined
-          ? nothing
-          : html`<span>${formatBrushLength(input, brush)}</span>
-        <span>${pendingRange === null ? nothing : l10n.t('about {0}', numbers.count(selectedCount))}</span>`
-      }
+      <b>${l10n.t('Messages per {0}', formatBucketWidth(stepMs))}</b>
+      <span title=${l10n.t('Estimated from offsets. If timestamps are out of order, the chart can show false gaps and bursts.')}>${pendingRange === null ? l10n.t('Estimate') : l10n.t('about {0}', numbers.count(selectedCount))}</span>
+      ${brush === undefined ? nothing : html`<span>${formatBrushLength(input, brush)}</span>`}
     </div>
     <div class="plot" @pointerdown=${(event: PointerEvent) => startDrag(event, histogram)}>
       <svg viewBox="0 0 ${counts.length} 100" preserveAspectRatio="none" aria-hidden="true">
