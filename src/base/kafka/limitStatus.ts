@@ -49,11 +49,15 @@ export function describeFullCluster(full: FullCluster, l10n: Localizer = english
 }
 
 /** Returns the cause and the remedies. Each sentence is short enough for a row of the side bar. */
-export function listFullDetails(full: FullCluster, l10n: Localizer): readonly string[] {
+export function listFullDetails(
+  full: FullCluster,
+  l10n: Localizer,
+  nameTopic = (name: string): readonly string[] => [l10n.t('The largest topic is {0}.', name)],
+): readonly string[] {
   const { cause, largestTopic } = full;
   const details = [describeFullCause(cause, l10n)];
   if (largestTopic !== undefined) {
-    details.push(l10n.t('The largest topic is {0}.', largestTopic.name));
+    details.push(...nameTopic(largestTopic.name));
     details.push(...listTopicRemedies(largestTopic.obstacle, l10n));
   }
   if (cause.type === 'freeSpace') return [...details, l10n.t('Or free disk space.')];

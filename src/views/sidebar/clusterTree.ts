@@ -342,11 +342,11 @@ function clusterNode(
     },
     children: [
       ...limitNodes(services.memory, l10n),
+      ...diskSizeNodes(memory, l10n),
       ...pendingChangeNodes(state.pendingChanges, l10n),
       ...(attached?.sharesData ? [] : unusedDataRows(attached?.savedData, l10n)),
       ...clusterChildren(state, snapshot, services.nodes, l10n),
       ...(isEmbedded ? unusedClusterFileNodes(state.unusedClusterFile, l10n) : []),
-      ...diskSizeNodes(memory, l10n),
       ...securityNodes(state.security, l10n),
       ...(isEmbedded
         ? nextStepNodes(cluster.topics, state.hasSeenApplication, status.bootstrapServers, isSecured, l10n)

@@ -1,4 +1,4 @@
-/** The row with the size of a cluster on disk. The cluster's own row has only room for its address. */
+/** The row with the size of a cluster's files. The cluster's own row has only room for its address. */
 
 import type { Localizer } from '../../base/localizer.ts';
 import { formatSize } from '../../base/text/formatSize.ts';

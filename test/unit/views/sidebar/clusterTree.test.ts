@@ -360,7 +360,8 @@ describe('cluster tree', () => {
       row?.children.map(({ view }) => view.label),
       [
         'Its memory limit is 64 MiB.',
-        'The largest topic is ledger.',
+        'Largest topic:',
+        'ledger',
         'End its open transaction.',
         'Or delete topics.',
         'Or restart with a higher limit.',
