@@ -95,7 +95,7 @@ export class KafkaServer {
     this.#listeners = new Map(listeners.map((listener) => [listener.nodeId, listener]));
     const configs = new BrokerConfigs(serverHost.configs);
     this.#cluster = new Cluster({
-      ...toClusterOptions(serverHost, listeners, persistence ?? serverHost.disks, this.#overflowWriter),
+      ...toClusterOptions(serverHost, listeners, persistence, this.#overflowWriter),
       describeListeners: (nodeId) => describeListeners(serverHost, this.#getListener(nodeId)),
       configs,
       now: this.#clock.now(),

@@ -1,6 +1,5 @@
 /** Derives the cluster's options from the host's settings, the open ports and the stored data. */
 
-import { readFreeBytes } from '../../base/storedData/readFreeBytes.ts';
 import { codecs } from '../../formats/compression/codecs.ts';
 import type { ClusterOptions } from '../broker/clusterOptions.ts';
 import type { LimitOptions } from '../broker/limit/clusterLimit.ts';
@@ -11,14 +10,15 @@ import { loopbackHost } from './network/loopback.ts';
 import { createSaslOptions } from './security/saslOptions.ts';
 import type { ServerHost } from './serverHost.ts';
 import type { OverflowWriter } from './storage/overflowWriter.ts';
-import type { InitialDisks } from './storage/recoverMemoryFile.ts';
+import type { Persistence } from './storage/persistence.ts';
 
 export function toClusterOptions(
   host: ServerHost,
   listeners: readonly NodeListener[],
-  disks: InitialDisks | undefined,
+  persistence: Persistence | undefined,
   writer: OverflowWriter | undefined,
 ): Omit<ClusterOptions, 'configs' | 'now' | 'network'> {
+  const disks = persistence ?? host.disks;
   return {
     endpoints: listeners.map(({ port }) => ({ host: host.advertisedHost ?? loopbackHost, port })),
     ...createSaslOptions(host.security?.sasl),
@@ -26,7 +26,7 @@ export function toClusterOptions(
     random: Math.random,
     processingClockMs: () => performance.now(),
     compression: codecs,
-    limits: toLimitOptions(host, writer),
+    limits: toLimitOptions(host, persistence, writer),
     ...(writer && { memory: writer.memory }),
     createTopicPolicy: (name) => host.createTopicPolicy?.(name),
     clusterId: disks?.clusterId ?? newClusterId(Math.random),
@@ -34,20 +34,24 @@ export function toClusterOptions(
   };
 }
 
-function toLimitOptions(host: ServerHost, writer: OverflowWriter | undefined): LimitOptions {
-  const { storage, memoryLimitBytes, diskLimitBytes } = host;
+function toLimitOptions(
+  host: ServerHost,
+  persistence: Persistence | undefined,
+  writer: OverflowWriter | undefined,
+): LimitOptions {
+  const { memoryLimitBytes, diskLimitBytes } = host;
   const disk = {
     limitBytes: diskLimitBytes,
     readFreeBytes(): number | undefined {
       try {
-        return storage === undefined ? writer?.folder.readFreeBytes() : readFreeBytes(storage.directory);
+        return (persistence ?? writer?.folder)?.readFreeBytes();
       } catch {
         // If the directory is unusable, the next write reports that.
         return undefined;
       }
     },
   };
-  if (storage !== undefined) return { memoryLimitBytes: undefined, disk };
+  if (persistence !== undefined) return { memoryLimitBytes: undefined, disk };
   return { memoryLimitBytes, disk, overflow: writer?.overflow };
 }
 

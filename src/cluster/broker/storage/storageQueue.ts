@@ -40,6 +40,8 @@ export class StorageQueue {
   readonly #logStartSteps = new Map<string, PendingStep>();
   #operationCount = 0;
   #pendingBytes = 0;
+  /** The size of the last `take`, and the operation count at which it is written. */
+  #taken = { sizeBytes: 0, operationCount: 0 };
 
   /** The total number of operations that were ever added. */
   get operationCount(): number {
@@ -55,11 +57,18 @@ export class StorageQueue {
     return this.#pendingBytes;
   }
 
+  /** The size of the operations that may not have been performed yet. */
+  get unwrittenBytes(): number {
+    const isWriting = this.writtenCount < this.#taken.operationCount;
+    return this.#pendingBytes + (isWriting ? this.#taken.sizeBytes : 0);
+  }
+
   /** Removes and returns all pending steps. */
   take(): readonly StorageStep[] {
     const steps = this.#steps.map(({ sequences }) => sequences);
     this.#steps = [];
     this.#logStartSteps.clear();
+    this.#taken = { sizeBytes: this.#pendingBytes, operationCount: this.#operationCount };
     this.#pendingBytes = 0;
     return steps;
   }

@@ -6,6 +6,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeFile } from '../../../base/files/retryingFs.ts';
+import { readFreeBytes } from '../../../base/storedData/readFreeBytes.ts';
 import type { Disk } from '../../broker/disk.ts';
 import type { LogMemory } from '../../broker/log/logMemory.ts';
 import type { StorageQueue } from '../../broker/storage/storageQueue.ts';
@@ -99,6 +100,11 @@ export class Persistence {
     const disk = this.#disks.get(nodeId);
     if (disk === undefined) throw new RangeError(`There is no broker ${nodeId}.`);
     return disk;
+  }
+
+  /** Returns the free space that remains after the pending writes. */
+  readFreeBytes(): number {
+    return Math.max(0, readFreeBytes(this.#directory) - this.#queue.unwrittenBytes);
   }
 
   /** Returns true if too much data is waiting to be written. The caller pauses the client until `onDrain`. */

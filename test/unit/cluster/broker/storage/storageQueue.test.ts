@@ -16,6 +16,17 @@ function formatOperation(operation: FileOperation): string {
 }
 
 describe('StorageQueue', () => {
+  it('counts the bytes that were taken as unwritten until they are written', () => {
+    const queue = new StorageQueue();
+    const storage = queue.forDirectory('node-1');
+    storage.append('t-0/0.log', Buffer.alloc(5));
+    queue.take();
+    storage.append('t-0/0.log', Buffer.alloc(2));
+    assert.equal(queue.unwrittenBytes, 7);
+    queue.writtenCount = 1;
+    assert.equal(queue.unwrittenBytes, 2);
+  });
+
   it('combines operations on user topics from all nodes into one step', () => {
     const queue = new StorageQueue();
     const [node1, node2] = [queue.forDirectory('node-1'), queue.forDirectory('node-2')];
