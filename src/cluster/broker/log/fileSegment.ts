@@ -43,6 +43,8 @@ interface PartLocation extends BatchLocation {
 
 const endLocation: PartLocation = { extent: 0, position: 0 };
 
+const generationByPart = new WeakMap<Segment, Generation>();
+
 export class FileSegment implements LogSegment {
   readonly baseOffset: number;
   readonly createdMs: number;
@@ -329,12 +331,17 @@ export class FileSegment implements LogSegment {
     this.#recent.push(part);
     this.#generation = generation;
     for (const buffer of part.buffers) countBuffer(generation, buffer);
-    generation.releases.push(() => {
-      // A truncation or a repair may already have removed the part.
-      if (this.#recent[0] === part) this.#recent.shift()?.release();
-      // The generation refers to the parts of other segments, which the garbage collector must free.
-      if (this.#generation === generation) this.#generation = undefined;
-    });
+    generationByPart.set(part, generation);
+    // The callback must not refer to the part, or the cache would retain the buffers of a deleted segment.
+    generation.releases.push(() => this.#releaseGeneration(generation));
+  }
+
+  #releaseGeneration(generation: Generation): void {
+    // A truncation or a repair may already have removed the part.
+    const [oldest] = this.#recent;
+    if (oldest !== undefined && generationByPart.get(oldest) === generation) this.#recent.shift()?.release();
+    // The generation refers to other segments, which the garbage collector must free.
+    if (this.#generation === generation) this.#generation = undefined;
   }
 
   #releaseRecentFrom(index: number): void {

@@ -15,9 +15,9 @@ import type { WriteProgress } from './writeProgress.ts';
 
 /** The batches that all logs have appended during one period. */
 export interface Generation {
-  /** Replicas usually share their buffers, and then count once. */
+  /** Replicas usually share their buffers, and then count once. It is emptied when the generation is full. */
   readonly buffers: Set<ArrayBufferLike>;
-  /** The size of `buffers`. */
+  /** The size of the buffers. */
   sizeBytes: number;
   /** One callback for each segment with batches in this generation. */
   readonly releases: (() => void)[];
@@ -129,6 +129,7 @@ export class SegmentCache {
   }
 
   #seal(): void {
+    this.#current.buffers.clear();
     this.#sealed.push({ ...this.#current, operationCount: this.#progress.operationCount });
     this.#sealedBytes += this.#current.sizeBytes;
     this.#current = createGeneration();

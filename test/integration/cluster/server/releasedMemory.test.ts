@@ -3,9 +3,12 @@ import assert from 'node:assert/strict';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import kafkajs from 'kafkajs';
+import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import type { KafkaServer } from '../../../../src/cluster/server/server.ts';
 import { startCluster } from '../../../../src/cluster/server/startCluster.ts';
+import { NumberedTopic } from '../../../bench/numberedTopic.ts';
 import { eventually } from '../../../conformance/support.ts';
+import { temporaryDirectory } from '../../../unit/cluster/server/storage/temporaryDirectory.ts';
 
 describe('the server after a short test run', () => {
   const topic = 'orders';
@@ -54,6 +57,43 @@ describe('the server after a short test run', () => {
 
   it('releases the publishers of the deleted topic', () => {
     assert.equal(server.monitor.findPublisher(position), undefined);
+  });
+});
+
+describe('a stored cluster with a large cache', () => {
+  const directory = temporaryDirectory();
+
+  it('releases the cached messages of a deleted topic', async () => {
+    const options = {
+      ports: [0],
+      autoCreateTopics: false,
+      defaultPartitions: 1,
+      defaultReplicationFactor: 1,
+      topics: [],
+    };
+    const server = await startCluster(
+      { ...options, memoryLimitMebibytes: 1024, storage: { directory: directory(), flush: 'os' } },
+      { onFailure: (error) => assert.ifError(error), log: () => {}, memoryChanged: () => {} },
+    );
+    try {
+      const bootstrapServers = [`127.0.0.1:${server.nodes[0]?.port}`];
+      const topic = await NumberedTopic.create(bootstrapServers.join(), 1);
+      await topic.fillTo(40 * 2 ** 20);
+      const listOldestBuffers = (): WeakRef<object>[] => {
+        const { log } =
+          server
+            .exportData()
+            .get(1)
+            ?.logs.find((other) => other.directory === `${topic.name}-0`) ?? assert.fail();
+        return Array.from(log.segments[0]?.buffers ?? [], (buffer) => new WeakRef(buffer));
+      };
+      const buffers = listOldestBuffers();
+      const client = new ClusterClient({ profile: { id: '', name: '', bootstrapServers } });
+      await client.deleteTopics([topic.name]).finally(() => client.close());
+      await waitForCollection(buffers);
+    } finally {
+      await server.close();
+    }
   });
 });
 

@@ -264,8 +264,7 @@ describe('a log on disk with a small cache', () => {
     const endFailures = fileSystem.fail('open', /node-2.orders-0/, 'EIO');
     assert.throws(() => allBatches(log()), /^StorageError: A file with messages cannot be read: ENOENT/);
     assert.throws(() => allBatches(log()));
-    assert.equal(lines.length, 1);
-    assert.match(lines.join(), /0\.log is unreadable, and no replica has a copy/);
+    assert.deepEqual(lines, []);
     endFailures();
     assertComplete();
   });
