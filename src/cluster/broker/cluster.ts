@@ -73,7 +73,8 @@ export class Cluster {
     const { compression, random, memory = new LogMemory(), limits = noLimits } = options;
     const topics = new StoredTopics(() => this.#nodes.values());
     const nodeCount = options.endpoints.length;
-    this.limit = new ClusterLimit(limits, { memory, topics, nodeCount, now: () => this.#now });
+    const clocks = { now: () => this.#now, processingClockMs: options.processingClockMs };
+    this.limit = new ClusterLimit(limits, { memory, topics, nodeCount, ...clocks });
     this.#nodes = new Map(
       options.endpoints.map((endpoint, index) => {
         const id = index + 1;

@@ -33,12 +33,16 @@ export interface LimitHost {
   readonly topics: StoredTopics;
   readonly nodeCount: number;
   now(): number;
+  /** Unlike `now`, it advances during a call. */
+  readonly processingClockMs?: (() => number) | undefined;
 }
 
 const noFiles: DiskLimit = { limitBytes: 0, readFreeBytes: () => undefined };
 const warningFreeBytes = 5 * 2 ** 30;
-/** The time between two attempts to free room in a full cluster. Each visits every log. */
-const reclaimIntervalMs = 100;
+/** The time between two attempts to free room in a full cluster. */
+const minReclaimIntervalMs = 100;
+/** Each attempt visits every log, so a cluster with many partitions waits longer. */
+const maxReclaimTimeRatio = 1 / 10;
 
 export class ClusterLimit {
   readonly topics: StoredTopics;
@@ -147,16 +151,19 @@ export class ClusterLimit {
   #reclaim(): void {
     const now = this.#host.now();
     if (this.#full !== undefined && now < this.#nextReclaimMs) return;
+    const { processingClockMs = () => 0 } = this.#host;
+    const startMs = processingClockMs();
     const brokers = this.topics.runningBrokers;
     for (const { replicas } of brokers) replicas.enforceRetention();
     this.topics.releaseStaleCopies();
     this.#disk.measure(now);
+    const busyMs = processingClockMs() - startMs;
     // This blocks the brokers, so it happens only when the cluster becomes full.
     if (this.#full === undefined && this.getRoomBytes() === 0) {
       for (const { replicas } of brokers) replicas.cleaner?.hurry();
       this.#disk.measure(now);
     }
-    this.#nextReclaimMs = now + reclaimIntervalMs;
+    this.#nextReclaimMs = now + Math.max(minReclaimIntervalMs, busyMs / maxReclaimTimeRatio);
     this.#full = this.getRoomBytes() === 0 ? this.#describeFull() : undefined;
   }
 

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { describeFullCluster } from '../../../../../src/base/kafka/limitStatus.ts';
 import { deleteRecordsApi } from '../../../../../src/formats/protocol/messages/deleteRecords.ts';
-import { createBatch } from '../testCluster.ts';
+import { createBatch, TestCluster } from '../testCluster.ts';
 import { clusterKinds, LimitedCluster, mebibyte, valueBytes } from './limitedCluster.ts';
 
 const gibibyte = 1024 * mebibyte;
@@ -122,6 +122,23 @@ for (const kind of clusterKinds)
       );
     });
   });
+
+describe('a full cluster with many logs', () => {
+  it('spends at most a tenth of its time on the search for room', () => {
+    const visitMs = 50;
+    let busyMs = 0;
+    const readFreeBytes = (): undefined => {
+      busyMs += visitMs;
+    };
+    const limits = { memoryLimitBytes: 0, disk: { limitBytes: 0, readFreeBytes } };
+    const test = TestCluster.started({ limits, processingClockMs: () => busyMs });
+    test.advance(1_000);
+    assert.notEqual(test.cluster.limit.usage.full, undefined);
+    busyMs = 0;
+    test.advance(10_000);
+    assert.ok(busyMs > 0 && busyMs <= 1_000 + visitMs, `the search took ${busyMs} ms`);
+  });
+});
 
 describe('the free space of a cluster', () => {
   function start(freeBytes: number): LimitedCluster {
