@@ -62,6 +62,13 @@ export class Overflow {
     return this.files.writeFailure === undefined && this.cache.hasBacklog;
   }
 
+  /** Returns true if a follower must wait, because these batches fit neither into files nor into memory. */
+  lacksRoomFor(batches: readonly Buffer[]): boolean {
+    if (this.files.writeFailure === undefined || this.#memory.heldBytes < this.#memoryLimitBytes)
+      return false;
+    return batches.some(({ buffer }) => !this.#memory.holds(buffer));
+  }
+
   /**
    * Returns true if the next batch of a log belongs in a file. A log stays in files while the disk has room.
    * Otherwise, each release of memory would split the segments of all logs.

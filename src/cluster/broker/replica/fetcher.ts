@@ -269,6 +269,7 @@ export class ReplicaFetcher {
       partition.truncateFullyAndStartAt(leaderLogStart);
       return false;
     }
+    if (partition.log.overflow?.lacksRoomFor(batches)) return false;
     partition.appendFetched(batches, fetched.highWatermark, fetched.logStartOffset ?? -1);
     return true;
   }

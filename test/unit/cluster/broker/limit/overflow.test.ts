@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { FileSegment } from '../../../../../src/cluster/broker/log/fileSegment.ts';
 import type { Log } from '../../../../../src/cluster/broker/log/log.ts';
+import { createBatch } from '../testCluster.ts';
 import { LimitedCluster, mebibyte, valueBytes } from './limitedCluster.ts';
 
 const memoryLimitBytes = 2 * mebibyte;
@@ -55,6 +56,27 @@ describe('the overflow of a temporary cluster', () => {
     });
     cluster.assertComplete('load');
     assert.ok(cluster.usage.heldBytes < memoryLimitBytes * 1.2);
+  });
+
+  it('does not copy the files of the leader into memory while no file can be written', () => {
+    const cluster = start();
+    cluster.test.cluster.killNode(3);
+    cluster.test.advance(3_000);
+    assert.equal(cluster.write('load', 10), undefined);
+    cluster.files.writeFailure = { type: 'freeSpace' };
+    cluster.test.cluster.startNode(3);
+    cluster.test.advance(3_000);
+    assert.ok(cluster.usage.heldBytes < memoryLimitBytes * 1.2, `${cluster.usage.heldBytes} bytes are held`);
+    // The replicas in sync still follow the writes of coordinators.
+    const leader = cluster.test.replica(1, 'load');
+    leader.append(createBatch(['a'], cluster.test.now), 'coordinator');
+    cluster.test.advance(200);
+    assert.equal(cluster.log('load', 2).logEndOffset, leader.log.logEndOffset);
+    cluster.files.writeFailure = undefined;
+    cluster.test.until('broker 3 has caught up', () => {
+      cluster.files.writePending();
+      return cluster.log('load', 3).logEndOffset === leader.log.logEndOffset;
+    });
   });
 
   it('removes the files of a deleted topic, and uses the memory again', () => {
