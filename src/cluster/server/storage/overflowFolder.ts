@@ -4,22 +4,24 @@
  * so that a later start can remove it after a crash.
  */
 import { randomUUID } from 'node:crypto';
-import { closeSync, existsSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { closeSync, existsSync, mkdirSync, openSync, statSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
 import { listAncestors } from '../../../base/files/listAncestors.ts';
 import { readdir, rm } from '../../../base/files/retryingFs.ts';
 import { getUserCacheFolder } from '../../../base/files/userCacheFolder.ts';
 import {
   formatCurrentProcess,
   isRunningLocally,
+  type LockHolder,
   readLockHolder,
 } from '../../../base/storedData/lockHolder.ts';
 import { readFreeBytes } from '../../../base/storedData/readFreeBytes.ts';
 
 const lockSuffix = '.lock';
+const pidNamespacePath = '/proc/self/ns/pid';
 
 export class OverflowFolder {
-  readonly path = join(getParentFolder(), randomUUID());
+  readonly path = join(getParentFolder(), `${readPidNamespace()}.${randomUUID()}`);
   /** The open lock file, which shows on Windows that the process is running. */
   #lock: number | undefined;
 
@@ -57,7 +59,21 @@ async function removeIfAbandoned(lockPath: string): Promise<void> {
   // A process on another host cannot be checked, and this process can run several clusters.
   if (holder === undefined || holder.otherHost !== undefined || holder.text === formatCurrentProcess())
     return;
-  if (!isRunningLocally(holder)) await removeWithLock(lockPath.slice(0, -lockSuffix.length));
+  if (mayBeHidden(holder) || isRunningLocally(holder)) return;
+  await removeWithLock(lockPath.slice(0, -lockSuffix.length));
+}
+
+/** A sandbox on Linux can share the host name and the cache folder, but has its own process IDs. */
+function mayBeHidden({ path, stamp }: LockHolder): boolean {
+  const namespace = /^(\d+)\./.exec(basename(path))?.[1];
+  if (namespace === undefined || Number(namespace) === readPidNamespace()) return false;
+  // The stamp starts with the ID of the boot.
+  return stamp === undefined || formatCurrentProcess().includes(` ${stamp.split('/')[0]}/`);
+}
+
+/** Returns 0 on a system without namespaces. */
+function readPidNamespace(): number {
+  return existsSync(pidNamespacePath) ? statSync(pidNamespacePath).ino : 0;
 }
 
 /** The lock is last, so that a later start continues an interrupted removal. */

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { formatCurrentProcess } from '../../../../../src/base/storedData/lockHolder.ts';
 import { ClusterClient } from '../../../../../src/client/clusterClient.ts';
 import type { ServerOptions } from '../../../../../src/cluster/server/control.ts';
@@ -120,6 +120,20 @@ describe('the files of a temporary cluster', () => {
     }
     await (await start()).close();
     assert.deepEqual(readdirSync(parent()).sort(), [...runningNames, 'elsewhere', 'elsewhere.lock'].sort());
+  });
+
+  it('are not removed while a sandbox may hide their process', async function () {
+    if (process.platform !== 'linux') this.skip();
+    await startFilled(2 * limitBytes);
+    const otherName = basename(listFolders()[0] ?? '').replace(/^\d+\./, '1.');
+    const { pid } = spawnSync(process.execPath, ['--version']);
+    const [, host, stamp] = formatCurrentProcess().split(' ');
+    const stamps = { hidden: stamp, beforeReboot: 'other-boot/1' };
+    for (const [suffix, start] of Object.entries(stamps))
+      writeFileSync(join(parent(), `${otherName}${suffix}.lock`), `${pid} ${host} ${start}`);
+    await (await start()).close();
+    assert.ok(existsSync(join(parent(), `${otherName}hidden.lock`)));
+    assert.ok(!existsSync(join(parent(), `${otherName}beforeReboot.lock`)));
   });
 
   it('make the cluster full while they cannot be written, and lose nothing', async () => {
