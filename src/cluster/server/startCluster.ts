@@ -10,6 +10,7 @@ import { checkListenerPorts } from './network/nodeRoutes.ts';
 import type { RegistryServer } from './registryServer.ts';
 import { KafkaServer } from './server.ts';
 import type { ServerHost } from './serverHost.ts';
+import { hasParentFolder } from './storage/overflowFolder.ts';
 import type { LimitBytes } from './storage/overflowWriter.ts';
 import { checkBrokerConfigs } from './validateConfigs.ts';
 
@@ -77,7 +78,9 @@ export async function startCluster(options: ServerOptions, host: StartClusterHos
 
 export function toLimitBytes(options: ServerOptions): LimitBytes {
   const { memoryLimitMebibytes, diskLimitMebibytes = defaultDiskLimitMebibytes } = options;
-  return { memoryLimitBytes: memoryLimitMebibytes * mebibyte, diskLimitBytes: diskLimitMebibytes * mebibyte };
+  const hasFolder = options.storage !== undefined || hasParentFolder();
+  const diskLimitBytes = hasFolder ? diskLimitMebibytes * mebibyte : 0;
+  return { memoryLimitBytes: memoryLimitMebibytes * mebibyte, diskLimitBytes };
 }
 
 async function openRegistry(

@@ -48,6 +48,7 @@ export class OverflowFolder {
 
 /** Removes the folders of the processes that have ended. A folder that fails is left to the next start. */
 export async function removeAbandonedFolders(): Promise<void> {
+  if (!hasParentFolder()) return;
   const parent = getParentFolder();
   const names = await readdir(parent).catch(() => []);
   const locks = names.filter((name) => name.endsWith(lockSuffix));
@@ -91,6 +92,16 @@ function createFolders(path: string): void {
 function createLock(path: string): number {
   writeFileSync(path, formatCurrentProcess(), { mode: 0o600 });
   return openSync(path, 'r');
+}
+
+/** Returns false for a user without a home folder, as in some containers. */
+export function hasParentFolder(): boolean {
+  try {
+    getParentFolder();
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 export function getParentFolder(): string {

@@ -2,7 +2,10 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import os from 'node:os';
 import { basename, join } from 'node:path';
+import { mock } from 'node:test';
 import { formatCurrentProcess } from '../../../../../src/base/storedData/lockHolder.ts';
 import { ClusterClient } from '../../../../../src/client/clusterClient.ts';
 import type { ServerOptions } from '../../../../../src/cluster/server/control.ts';
@@ -134,6 +137,21 @@ describe('the files of a temporary cluster', () => {
     await (await start()).close();
     assert.ok(existsSync(join(parent(), `${otherName}hidden.lock`)));
     assert.ok(!existsSync(join(parent(), `${otherName}beforeReboot.lock`)));
+  });
+
+  it('are not used by a user without a home folder', async () => {
+    const { env } = process;
+    process.env = {};
+    mock.method(os, 'homedir', () => assert.fail('The user has no home folder'));
+    syncBuiltinESMExports();
+    const server = await start().finally(() => {
+      process.env = env;
+      mock.restoreAll();
+      syncBuiltinESMExports();
+    });
+    const topic = await NumberedTopic.create(addresses(server), 3);
+    await assert.rejects(topic.fillTo(2 * limitBytes));
+    assert.equal(server.memory.full?.cause.type, 'memoryLimit');
   });
 
   it('make the cluster full while they cannot be written, and lose nothing', async () => {
