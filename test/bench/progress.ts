@@ -19,7 +19,6 @@ const groupCount = 1_000;
 const idleMs = 12_000;
 /** The interval of the side bar. */
 const pollIntervalMs = 2_000;
-/** The fetches come first, because the memory limit later deletes offset 0. */
 const loads = [
   { label: 'Fetch of 16 KB', frame: fetchRequest(17 * 1_024), requests: 300 },
   { label: 'Produce of 1 KB', frame: produceRequest(1), requests: 300 },
@@ -30,7 +29,7 @@ await measureLoad();
 await measureIdle();
 
 function startClusters(): Promise<readonly ServerProcess[]> {
-  const args = ['broker', '--no-file', '--port', '0', '--topic', `${topic}:1`, '--memory-limit', '256'];
+  const args = ['broker', '--no-file', '--port', '0', '--topic', `${topic}:1`, '--memory-limit', '1024'];
   return Promise.all(
     builds.map((cli) => startProcess(cli, ...args, '--set', 'group.initial.rebalance.delay.ms=0')),
   );

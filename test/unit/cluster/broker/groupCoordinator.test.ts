@@ -59,7 +59,6 @@ class CoordinatorNode {
       purgatory: this.purgatory,
       observer: {},
       hold: new ClientHold(new Timers(0), () => {}),
-      memoryLimit: { groupRemoved: () => {} },
       messageReset: new MessageReset(),
       autoTopics: { createWithSettings: () => new Map() },
     };
