@@ -34,14 +34,14 @@ export interface ClusterProfile {
 
 /** A schema registry's address and credentials. */
 export interface RegistryProfile {
-  /** The URL, without credentials. */
+  /** The URL, without credentials. With a `problem`, it can be the path of the settings. */
   readonly url: string;
   readonly login?:
     | { readonly username: string; readonly password: string }
     | Extract<SaslOptions, BearerOptions>;
   readonly tls?: TlsOptions;
-  /** The reason why the TLS settings could not be loaded. If set, no request is sent. */
-  readonly tlsProblem?: string;
+  /** The reason why the settings could not be loaded. If set, no request is sent. */
+  readonly problem?: string;
   /** Confluent Cloud requires these in addition to a token. */
   readonly logicalCluster?: string | undefined;
   readonly identityPool?: string | undefined;

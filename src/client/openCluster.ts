@@ -82,7 +82,7 @@ export class OpenCluster {
     const address = this.#cached?.cluster.brokers.find(({ id }) => id === leader);
     this.pool.preferred = address;
     this.#producePool.preferred = address;
-    const isPartial = this.#isPartial(topics, isMinimal);
+    const isPartial = this.#isPartial(topics, this.#isSingleCommand);
     const described = await this.#describeAtAnyBroker(isPartial ? topics : undefined);
     const brokers = described.brokers.map((broker) =>
       this.pool.isUnreachable(broker) ? { ...broker, unreachable: true } : broker,
@@ -209,10 +209,13 @@ export class OpenCluster {
     return { ...cluster, topics: [...others, ...cluster.topics].sort((a, b) => (a.name < b.name ? -1 : 1)) };
   }
 
-  /** An Eddy cluster is always read completely, because its faults require the controller's current view. */
+  /**
+   * An Eddy cluster is read completely, because its faults require the controller's current view.
+   * @param isMinimal true for a request of a single command, which has found the controller if it needs it
+   */
   #isPartial(topics: readonly string[] | undefined, isMinimal = false): boolean {
     if (topics === undefined || new Set(topics).size > maxNamedTopics) return false;
-    return this.#cached === undefined ? isMinimal : !isEddyCluster(this.#cached.cluster);
+    return isMinimal || (this.#cached !== undefined && !isEddyCluster(this.#cached.cluster));
   }
 
   #store(cluster: ClusterInfo, isPartial: boolean): void {

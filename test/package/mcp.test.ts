@@ -139,7 +139,7 @@ describe('eddy mcp', () => {
       tools.flatMap(({ name, annotations }) => (annotations?.[hint] ? [name] : [])).sort();
     assert.equal(tools.length, 10);
     assert.deepEqual(namesWith('readOnlyHint'), ['describe', 'diagnose', 'read', 'trace', 'wait_for']);
-    assert.deepEqual(namesWith('destructiveHint'), ['cluster', 'fault', 'group', 'run']);
+    assert.deepEqual(namesWith('destructiveHint'), ['cluster', 'fault', 'group', 'publish', 'run']);
     // Old versions of VS Code read the schemas as draft 7.
     assert.doesNotMatch(
       JSON.stringify(tools),

@@ -185,6 +185,18 @@ function testLongIntegers(): void {
     assert.equal(await readLastValue(topic, 'hex'), userHex);
   });
 
+  it('neither sends nor shows a rounded decimal', async () => {
+    const text = '{"rate":0.12345678901234567891,"fee":2.50}';
+    const topic = await fillTopic([{ value: Buffer.from(text) }]);
+    assert.match(JSON.stringify(await mcp.call('read', { topic })), /0\.12345678901234567891\\?",/);
+    assert.match(
+      await mcp.fail('publish', { topic, messages: [{ value: JSON.parse(text) }] }),
+      /over 15 digits/,
+    );
+    await mcp.call('publish', { topic, messages: [{ value: { rate: 0.123456789012345 } }] });
+    assert.equal(await readLastValue(topic, 'utf8'), '{"rate":0.123456789012345}');
+  });
+
   it('rejects a number that JSON may have rounded, and accepts it in JSON text', async () => {
     const topic = await fillTopic([{ value: null }]);
     for (const target of [topic, 'users']) {

@@ -65,14 +65,10 @@ function retainAscii(latin1: string): string {
 /** UTF-16 without a byte order mark has zero bytes too. The scan and a rename must still find its names. */
 function decodeUnmarked(bytes: Buffer): DecodedText | undefined {
   const encoding = bytes[0] === 0 ? 'utf16be' : 'utf16le';
-  const text = startsLikeUtf16(bytes) ? createDecoder(encoding).write(bytes) : undefined;
+  const startsLikeUtf16 = /^(?:[ -~]\0){2}|^(?:\0[ -~]){2}|^\0?\r\0\n/.test(bytes.toString('latin1', 0, 4));
+  const text = startsLikeUtf16 ? createDecoder(encoding).write(bytes) : undefined;
   if (text === undefined || /[^\P{Cc}\s]/u.test(text)) return undefined;
   return { text: convertLoneCr(text), encoding, isFallback: true };
-}
-
-/** Returns true for two ASCII characters or a CRLF in UTF-16 without a byte order mark. */
-export function startsLikeUtf16(bytes: Buffer): boolean {
-  return /^(?:[ -~]\0){2}|^(?:\0[ -~]){2}|^\0?\r\0\n/.test(bytes.toString('latin1', 0, 4));
 }
 
 /** Returns only the text. The text of a binary file is empty. */

@@ -19,6 +19,7 @@ import { formatImportNote } from '../../services/savedClusters/import/formatImpo
 import {
   importRegistry,
   isRegistryKey,
+  registryUrlKey,
   withRegistry,
 } from '../../services/savedClusters/import/importRegistry.ts';
 import { locateFiles, type PathKind } from '../../services/savedClusters/import/locateFiles.ts';
@@ -42,6 +43,7 @@ const fatalNoteKinds: ReadonlySet<ImportNote['kind']> = new Set([
   'servers',
   'missingFile',
   'endpoint',
+  'registryUrl',
 ]);
 
 /**
@@ -58,7 +60,7 @@ export async function readClientConfig(
   if (servers !== undefined) document.set('bootstrap.servers', { text: servers.join(','), where: '' });
   if (!document.has('bootstrap.servers') && !document.has('metadata.broker.list'))
     throw new UsageError(`${path} has no bootstrap.servers. Add it, or use --bootstrap-servers`);
-  const imported = await importAll(path, document, warn);
+  const { registryProblem, ...imported } = await importAll(path, document, warn);
   const savedCluster = { id: 'terminal', name: path, readOnly: false, ...imported.connection };
   if (
     usesSasl(savedCluster) &&
@@ -67,20 +69,22 @@ export async function readClientConfig(
   )
     throw new UsageError(`${path} has no user name. Set it in sasl.jaas.config`);
   const secrets = mergeSecrets({}, imported.secrets);
-  return await buildClusterProfile(savedCluster, secrets).catch((error: unknown) => {
+  const profile = await buildClusterProfile(savedCluster, secrets).catch((error: unknown) => {
     throw new UsageError(errorMessage(error));
   });
+  if (registryProblem === undefined) return profile;
+  return { ...profile, schemaRegistry: { url: path, problem: registryProblem } };
 }
 
 /**
- * Imports the cluster and its schema registry. An invalid registry is skipped, because the brokers work
- * without it.
+ * Imports the cluster and its schema registry. The brokers work without a valid registry, so only its
+ * requests fail. It must not count as absent, because its topics would then get plain JSON.
  */
 async function importAll(
   path: string,
   document: ConfigDocument,
   warn: (message: string) => void,
-): Promise<ImportedCluster> {
+): Promise<ImportedCluster & { readonly registryProblem?: string }> {
   const searchPaths = { directory: dirname(path), roots: [process.cwd()] };
   const providerValues = await readProviderValues(document, searchPaths, process.env);
   const resolve = (isNeeded: (key: string) => boolean) =>
@@ -104,7 +108,7 @@ async function importAll(
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     warn(`the schema registry is not used: ${error.message}`);
-    return cluster;
+    return document.has(registryUrlKey) ? { ...cluster, registryProblem: error.message } : cluster;
   }
 }
 

@@ -185,6 +185,7 @@ is a value, unless the input is formatted JSON, XML, binary data, or messages in
                             drops the columns that a message does not have; default: detected
   --encoding NAME           convert the input from this encoding, such as CP949 or GB18030; default: UTF-8
   --separator CHARACTER     the separator between the cells of a table; '\\t' is a tab; default: detected
+  --pad-rows                give the short rows of a table of data empty last cells; default: stop
   --key TEXT                use this key for each message
   --key-field PATH          take the key from this JSON field or CSV column, such as customer.id
   --key-separator TEXT      split each line into key and value, as Kafka's console tools do; '\\t' is a tab
@@ -207,6 +208,7 @@ ${sendOptions}
                             the text unchanged; default: the topic's schema, or its format in .eddy/schemas.json
   --no-map-schema-ids       keep the schema IDs of an export; default: use those of this cluster's registry
   --map-schema-ids          replace the IDs even if that drops unknown Protobuf fields
+  --schema-id               add the schema ID, even if the recent messages are binary data without one
   --no-schema-id            encode with the schema file alone, even if there is a registry
   --value-schema SCHEMA     encode JSON with this subject ('orders-value 3'), or this .avsc, .proto or .json
                             file; with a registry, the file must be registered in the subject TOPIC-value

@@ -84,6 +84,7 @@ const options = {
   format: { type: 'string' },
   encoding: { type: 'string' },
   separator: { type: 'string' },
+  'pad-rows': { type: 'boolean' },
   timestamp: { type: 'string' },
   workspace: { type: 'string' },
   ...overrideOptions,
@@ -94,6 +95,7 @@ const options = {
   'reset-retries': { type: 'boolean', default: false },
   'map-schema-ids': { type: 'boolean' },
   'no-map-schema-ids': { type: 'boolean' },
+  'schema-id': { type: 'boolean' },
   'no-schema-id': { type: 'boolean', default: false },
   wait: { type: 'boolean', default: false },
   group: { type: 'string', multiple: true },
@@ -116,11 +118,10 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   const { timestamp = values['reset-retries'] ? 'now' : 'keep' } = values;
   if (timestamp !== 'now' && timestamp !== 'keep')
     throw new UsageError(`--timestamp ${timestamp}: expected now or keep`);
-  if (values['map-schema-ids'] && values['no-map-schema-ids'])
-    throw new UsageError('use either --map-schema-ids or --no-map-schema-ids');
+  for (const name of ['map-schema-ids', 'schema-id'] as const)
+    if (values[name] && values[`no-${name}`]) throw new UsageError(`use either --${name} or --no-${name}`);
   const waitOptions = parseWaitOptions(values);
   if (values.wait) ignoreBrokenPipe();
-  const encoderOptions: EncoderOptions = values;
   const mapsSchemaIds = values['no-map-schema-ids'] ? false : values['map-schema-ids'];
   const fileName = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
   limitYoungGeneration();
@@ -130,7 +131,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     const context = { registry, choices, folder: process.cwd(), l10n: englishLocalizer };
     const { encoders, schemaTarget, sendSettings } = await planPublishing(
       { ...context, service, topic, onWarning: printSendWarning },
-      { ...encoderOptions, ...sendChoices, mapsSchemaIds },
+      { ...(values as EncoderOptions), ...sendChoices, mapsSchemaIds },
     ).catch(rejectOption);
     const reading: MessageReaderOptions = {
       fileName,
@@ -140,6 +141,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       schemaTarget,
       encoding,
       separator,
+      padsRows: values['pad-rows'],
       onFormat: format === undefined ? printDetectedFormat : () => {},
       encoders,
       l10n: englishLocalizer,
@@ -242,9 +244,10 @@ function printDetectedFormat(format: InputFormat): void {
 function formatLineError(error: LineError): string {
   const reason = escapeUnprintable(error.message).replace(/(?<![.?])$/, '.');
   const readings = error instanceof TextEncodingError ? error.listReadings() : [];
-  return readings.length > 0
-    ? `${reason} Add the option that shows the text correctly, or --encoding with another name.`
-    : appendFlags(reason, error.remedies);
+  if (readings.length === 0) return appendFlags(reason, error.remedies);
+  const others = error.remedies.filter(({ option }) => option !== 'encoding');
+  const advice = 'Add the option that shows the text correctly, or --encoding with another name.';
+  return appendFlags(`${reason} ${advice}`, others);
 }
 
 function printReadings(error: LineError): void {

@@ -115,7 +115,7 @@ async function runAll(
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop.abort());
   const code = await withCluster(cluster, async (service, registry) => {
-    await service.metadata();
+    await service.metadata([]);
     const sendSettings = {
       ...createSendSettings(service, sendChoices, printSendWarning),
       awaitsRecovery: true,

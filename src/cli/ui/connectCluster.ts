@@ -170,7 +170,7 @@ export class ConnectedCluster implements WatchedCluster {
 }
 
 function isSameLocalPort(url: string | undefined, ownUrl: string | undefined): boolean {
-  if (url === undefined || ownUrl === undefined) return false;
+  if (url === undefined || ownUrl === undefined || !URL.canParse(url)) return false;
   const { hostname, port } = new URL(url);
   return url === ownUrl || (isLoopbackHost(hostname) && port === new URL(ownUrl).port);
 }

@@ -24,6 +24,7 @@ export interface PublishChoices extends SendChoices, EncoderOptions, Pick<Schema
 
 export interface PublishPlan {
   readonly encoders: PayloadEncoders;
+  readonly topicEncoders: TopicEncoders;
   readonly schemaTarget: SchemaTarget;
   readonly sendSettings: SendSettings;
 }
@@ -38,9 +39,11 @@ export async function planPublishing(target: PublishTopic, choices: PublishChoic
   if (mapsSchemaIds && registry === undefined)
     throw new OptionError('map-schema-ids', 'A schema registry is required.', { option: 'schema-registry' });
   const sendSettings = createSendSettings(service, choices, onWarning, target.evidence);
-  const defaults = new TopicEncoders({ ...target, evidence: sendSettings.evidence }, choices['no-schema-id']);
+  const writesId = choices['no-schema-id'] ? false : choices['schema-id'];
+  const defaults = new TopicEncoders({ ...target, evidence: sendSettings.evidence }, writesId);
   const chooseEncoder = async (side: RecordSide): Promise<readonly [RecordSide, PayloadEncoder][]> => {
-    const encoder = (await loadSelectedEncoder(choices, side, target)) ?? (await defaults.choose(side));
+    const encoder =
+      (await loadSelectedEncoder(choices, side, target, defaults)) ?? (await defaults.choose(side));
     if (encoder === undefined) return [];
     if (choices[`${side}-schema`] !== undefined && (await defaults.lacksSchemaId(side, encoder)))
       throw new OptionError(
@@ -52,10 +55,11 @@ export async function planPublishing(target: PublishTopic, choices: PublishChoic
     return [[side, encoder]];
   };
   const entries = await Promise.all([chooseEncoder('key'), chooseEncoder('value')]);
-  const loadStated = async (stated: StatedSchema): Promise<PayloadEncoder> =>
-    await loadStatedEncoder(stated, await defaults.choose(stated.side), target, choices['no-schema-id']);
+  const loadStated = (stated: StatedSchema): Promise<PayloadEncoder> =>
+    loadStatedEncoder(stated, defaults, target, choices['no-schema-id']);
   return {
     encoders: new Map(entries.flat()),
+    topicEncoders: defaults,
     schemaTarget: { topic, registry, mapsSchemaIds, loadStated },
     sendSettings,
   };

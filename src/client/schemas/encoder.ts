@@ -102,8 +102,10 @@ export async function loadEncoder(request: EncoderRequest, context: EncoderConte
       );
       return { failure: { cause: 'noRegistry', message }, local: localEncoder };
     }
+    // The ID of a soft-deleted version is still a part of the stored keys.
+    const withDeleted = request.side === 'key' && choice.version !== undefined;
     const registered = await (source === undefined
-      ? registry.version(subject, choice.version ?? 'latest')
+      ? registry.version(subject, choice.version ?? 'latest', withDeleted)
       : lookUpSource(registry, subject, source));
     if (registered === undefined)
       return { failure: await notFoundFailure(choice, subject, context), local: localEncoder };

@@ -268,8 +268,15 @@ export class RegistryClient implements RegistryAdmin {
       subject !== undefined && subject === inheritContext(preferredSubject ?? subject, subject);
     if (isPreferred(schema) || schema.id === undefined) return schema;
     const query = subjectQuery(schema.subject === undefined ? scope : contextPrefix(schema.subject));
-    const response = await this.#get(`/schemas/ids/${schema.id}/versions${query}`).catch(() => undefined);
-    const locations = listReader(readSubjectAndVersion)(response?.json) ?? [];
+    const list = async (parameters: string) => {
+      const response = await this.#get(`/schemas/ids/${schema.id}/versions${parameters}`).catch(
+        () => undefined,
+      );
+      return listReader(readSubjectAndVersion)(response?.json);
+    };
+    let locations = await list(query);
+    if (locations?.length === 0) locations = await list(`${query}${query ? '&' : '?'}deleted=true`);
+    locations ??= [];
     const preferred = locations.find(isPreferred);
     if (preferred !== undefined) return { ...schema, ...preferred };
     if (locations.length > 0)

@@ -61,11 +61,8 @@ async function sendOnce(
   body: object | undefined,
   closed: AbortSignal | undefined,
 ): Promise<RegistryResponse> {
-  if (profile.tlsProblem !== undefined)
-    throw new RegistryError(
-      'unauthorized',
-      `The schema registry ${profile.url} is not used. ${profile.tlsProblem}`,
-    );
+  if (profile.problem !== undefined)
+    throw new RegistryError('unauthorized', `The schema registry is not used. ${profile.problem}`);
   const login = await loginHeaders(profile);
   const headers = {
     'user-agent': userAgent,

@@ -19,7 +19,11 @@ export interface RegistryService {
   /** Returns an empty list if the subject does not exist. */
   versions(subject: string): Promise<readonly number[]>;
   /** Returns undefined if the subject or version does not exist. */
-  version(subject: string, version: number | 'latest'): Promise<SubjectVersion | undefined>;
+  version(
+    subject: string,
+    version: number | 'latest',
+    withDeleted?: boolean,
+  ): Promise<SubjectVersion | undefined>;
   /**
    * Returns the latest versions of the subjects in a context. The list is incomplete for a large registry.
    * @param context a prefix such as `:.eu:`, or an empty string for the default context
@@ -49,11 +53,6 @@ export interface RegistryAdmin extends RegistryService {
   /** @param withDeleted includes soft-deleted subjects */
   subjects(withDeleted?: boolean): Promise<readonly string[]>;
   versions(subject: string, withDeleted?: boolean): Promise<readonly number[]>;
-  version(
-    subject: string,
-    version: number | 'latest',
-    withDeleted?: boolean,
-  ): Promise<SubjectVersion | undefined>;
   /**
    * Returns the subject's own compatibility level, if set. Without a subject, returns the registry's default.
    */

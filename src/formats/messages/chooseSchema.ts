@@ -19,8 +19,10 @@ export interface SchemaEvidence {
   readonly own: readonly SampledPayload[];
   /** True if the sample has no message at all, not even with a null on this side. */
   readonly isEmpty: boolean;
-  /** The reason why the sample is incomplete. A login without the Read permission is no failure. */
+  /** The reason why the sample is incomplete. */
   readonly readFailure: string | undefined;
+  /** True if the login lacks the Read permission, so that no later read can succeed. */
+  readonly isDenied: boolean;
 }
 
 export type SubjectEvidence =
@@ -89,6 +91,10 @@ export function chooseSchema(evidence: SchemaEvidence, l10n: Localizer): SchemaD
       subject.name,
       readFailure,
     );
+    if (evidence.isDenied) {
+      const note = l10n.t('Eddy uses the subject, but has not checked it against the messages.');
+      return { schema: 'subject', warning: { text: `${text} ${note}`, remedies: [] } };
+    }
     return stop('unreadTopic', text, side, subject.name);
   }
   const payloads = applications.length > 0 ? applications : own;
@@ -112,11 +118,38 @@ export function chooseSchema(evidence: SchemaEvidence, l10n: Localizer): SchemaD
 }
 
 /** A team can register a schema only as documentation. Its consumers then cannot read a schema ID. */
-export function isPlainDespiteSubject(applications: readonly SampledPayload[], side: RecordSide): boolean {
+function isPlainDespiteSubject(applications: readonly SampledPayload[], side: RecordSide): boolean {
   const plain = applications.filter(
     ({ content }) => content === 'json' || (side === 'key' && content === 'text'),
   );
   return plain.length >= minPlainMessages && !applications.some(isFramed);
+}
+
+/** A consumer that expects no schema ID reads its bytes as the first fields, often without an error. */
+export function findUnexpectedId(
+  { topic, side, applications }: Pick<SchemaEvidence, 'topic' | 'side' | 'applications'>,
+  l10n: Localizer,
+): SchemaConflict | undefined {
+  if (!isBinaryWithoutId(applications)) return undefined;
+  const text =
+    side === 'key'
+      ? l10n.t('Eddy would add a schema ID, but the recent keys of {0} are binary data without one.', topic)
+      : l10n.t(
+          'Eddy would add a schema ID, but the recent values of {0} are binary data without one.',
+          topic,
+        );
+  const remedies: readonly Remedy[] = [
+    { option: 'no-schema-id', value: side, goal: 'To send no schema ID, {0}.' },
+    { option: 'schema-id', goal: 'To add the ID on purpose, {0}.' },
+    ...listOverrides(side).slice(1),
+  ];
+  return { code: 'unusedSubject', text, remedies };
+}
+
+/** Data whose first byte is zero can resemble a frame, but its ID does not resolve. */
+function isBinaryWithoutId(payloads: readonly SampledPayload[]): boolean {
+  const binary = payloads.filter(({ content }) => content === 'binary');
+  return binary.length > payloads.length / 2 && !payloads.filter(isFramed).some(({ type }) => type);
 }
 
 /** Returns the options that override the choice. */
@@ -144,6 +177,8 @@ function chooseWithSubject(
     const imported = own.filter(isFramed).filter(({ type }) => type?.subject === subject.name);
     return imported.length > 0 ? followMessages(imported, evidence, l10n) : { schema: 'subject' };
   }
+  // `findUnexpectedId` rejects this choice, unless the user adds the ID on purpose.
+  if (isBinaryWithoutId(applications)) return { schema: 'subject' };
   const framed = applications.filter(isFramed);
   if (framed.length > 0) return followMessages(framed, evidence, l10n);
   const text =

@@ -21,6 +21,7 @@ export type LineErrorCode =
   | 'unusableSchema'
   | 'unusedSubject'
   | 'unknownPartition'
+  | 'unknownPartitioner'
   | 'tooLarge';
 
 /** `message` is the reason in English. It names no option, because `remedies` has them. */

@@ -103,7 +103,7 @@ function previewSide(record: StoredRecord, side: RecordSide, maxLength: number, 
   const isLossless =
     decoded?.json === undefined &&
     (shown === exact ||
-      (json === exact && !isBase64(shown) && !hasUnsafeInteger(shown) && !hasCutPart(shown)));
+      (json === exact && !isBase64(shown) && !hasUnsafeNumber(shown) && !hasCutPart(shown)));
   if (isLossless || !isExact) return { [side]: shown, ...details };
   return {
     [side]: shown,
@@ -156,10 +156,12 @@ function hasSmallParts(data: unknown, depth: number): boolean {
   );
 }
 
-/** Returns true if the data has a number that may be a long integer whose last digits were lost. */
-export function hasUnsafeInteger(data: unknown): boolean {
-  if (typeof data === 'number') return Math.abs(data) > Number.MAX_SAFE_INTEGER && Math.abs(data) < 1e21;
-  return (Array.isArray(data) || isObject(data)) && Object.values(data).some(hasUnsafeInteger);
+/** Returns true if the data has a long integer or decimal, whose last digits may be lost. */
+export function hasUnsafeNumber(data: unknown): boolean {
+  if (Number.isInteger(data)) return !Number.isSafeInteger(data) && Math.abs(Number(data)) < 1e21;
+  // A double retains every decimal of up to 15 digits.
+  if (typeof data === 'number') return Number(data.toPrecision(15)) !== data;
+  return (Array.isArray(data) || isObject(data)) && Object.values(data).some(hasUnsafeNumber);
 }
 
 function measureJson(data: unknown): number {
@@ -179,14 +181,19 @@ export function sliceText(text: string, start: number, maxLength: number): strin
   return text.slice(start, start + maxLength).replace(/[\ud800-\udbff]$/, '');
 }
 
-/** An integer that a JavaScript number would round becomes a string. */
+/** An integer or a decimal that a JavaScript number would round becomes a string. */
 export function parseExactly(json: string): unknown {
   // A pattern for a whole string would overflow the stack on a string of several megabytes.
   let isInString = false;
   const quoteUnsafe = (token: string): string => {
     if (token === '"') isInString = !isInString;
-    const isUnsafe = !isInString && /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token));
-    return isUnsafe ? `"${token}"` : token;
+    return !isInString && isRounded(token) ? `"${token}"` : token;
   };
   return JSON.parse(json.replace(/\\.|"|-?\d[\d.eE+-]*/g, quoteUnsafe));
+}
+
+function isRounded(token: string): boolean {
+  if (/^-?\d+$/.test(token)) return !Number.isSafeInteger(Number(token));
+  const toDigits = (text: string): string => text.replace(/e.*|\D/gi, '').replace(/^0+|(?<!0)0+$/g, '');
+  return /^-?\d/.test(token) && toDigits(token) !== toDigits(String(Number(token)));
 }

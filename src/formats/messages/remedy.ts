@@ -10,6 +10,7 @@ export type OptionName =
   | 'format'
   | 'encoding'
   | 'separator'
+  | 'pad-rows'
   | 'key-separator'
   | 'parse-headers'
   | 'null-marker'
@@ -17,10 +18,12 @@ export type OptionName =
   | 'header-format'
   | 'schema-registry'
   | 'register'
+  | 'schema-id'
   | 'no-schema-id'
   | 'map-schema-ids'
   | 'no-map-schema-ids'
   | 'partitioner'
+  | 'partition'
   | 'keep-partition'
   | 'compression'
   | 'where'
@@ -45,8 +48,8 @@ export interface OptionWording {
   describeUse(value: string | undefined): string;
 }
 
-/** The options of one front end. An entry is undefined if the front end lacks that option. */
-export type OptionTable = Readonly<Record<OptionName, OptionWording | undefined>>;
+/** The options of one front end. It has no entry for an option that it lacks. */
+export type OptionTable = { readonly [Name in OptionName]?: OptionWording | undefined };
 
 /**
  * Appends a sentence for each remedy that the front end has. Remedies with the same goal are alternatives in

@@ -6,7 +6,7 @@ import { englishLocalizer as l10n } from '../../base/localizer.ts';
 import { loadTopicShape } from '../../client/formats/loadTopicShape.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { RawJson } from '../../formats/messages/json/rawJson.ts';
-import { hasUnsafeInteger } from '../../formats/messages/messagePreview.ts';
+import { hasUnsafeNumber } from '../../formats/messages/messagePreview.ts';
 import type { TopicPayloads } from '../../formats/messages/shape/declaredPayload.ts';
 import { getFolderIndex } from '../../services/lint/folderIndexes.ts';
 import { createTopicSample } from '../../services/run/topicSample.ts';
@@ -67,7 +67,7 @@ export async function describeSample(
   const message = JSON.parse(line);
   for (const side of ['key', 'value'] as const) {
     // JSON text in a string keeps all digits.
-    if (hasUnsafeInteger(message[side])) message[side] = RawJson.scan(Buffer.from(line))?.get(side);
+    if (hasUnsafeNumber(message[side])) message[side] = RawJson.scan(Buffer.from(line))?.get(side);
   }
   return {
     source,

@@ -16,7 +16,7 @@ import {
 } from '../../formats/messages/jsonLines/readJsonLine.ts';
 import { describeMessageUtcDate } from '../../formats/messages/jsonLines/utcDateNote.ts';
 import { LineError } from '../../formats/messages/lineError.ts';
-import { hasCutPart, hasUnsafeInteger, isCut } from '../../formats/messages/messagePreview.ts';
+import { hasCutPart, hasUnsafeNumber, isCut } from '../../formats/messages/messagePreview.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
 import { z } from '../mcpLibraries.ts';
 
@@ -46,14 +46,14 @@ export async function encodeInput(
   const schemas = new ExportedSchemas(
     {
       ...plan.schemaTarget,
-      loadStated: loadStated && ((stated) => loadStated(stated).then(withQuotedIntegers)),
+      loadStated: loadStated && ((stated) => loadStated(stated).then(withQuotedNumbers)),
     },
     l10n,
     warn,
   );
   let uncommittedLine: number | undefined;
   let dateNote: string | undefined;
-  const loader = new EncoderLoader(target);
+  const loader = new EncoderLoader(target, plan);
   const messages: LineMessage[] = [];
   for (const [line, message] of input.entries()) {
     const parsed = parseMessage(message, line);
@@ -63,12 +63,12 @@ export async function encodeInput(
       let encoder = plan.encoders.get(side);
       if (encoder?.isExplicit !== true)
         encoder = keepsBytes ? undefined : await loader.loadFor(message, side, encoder);
-      if (hasUnsafeInteger(message[side]) && !keepsBytes) {
+      if (hasUnsafeNumber(message[side]) && !keepsBytes) {
         const template =
-          'The {0} has a number above 2^53, which JSON may have rounded. For a schema or a format, pass the number as a string. Otherwise, pass the whole {0} as JSON text in a string.';
+          'The {0} has a number above 2^53 or a decimal of over 15 digits, which JSON may have rounded. For a schema or a format, pass the number as a string. Otherwise, pass the whole {0} as JSON text in a string.';
         throw new LineError(line, template, side);
       }
-      if (encoder !== undefined) encoders.set(side, withQuotedIntegers(encoder));
+      if (encoder !== undefined) encoders.set(side, withQuotedNumbers(encoder));
     }
     if (isUncommitted(parsed.members)) uncommittedLine ??= line;
     if (dateNote === undefined) {
@@ -126,10 +126,12 @@ function findCutField(message: InputMessage): string | undefined {
 /** Loads the formats that `read` has reported. Each is loaded once. */
 class EncoderLoader {
   readonly #target: PublishTopic;
+  readonly #plan: PublishPlan;
   readonly #encoders = new Map<string, PayloadEncoder | undefined>();
 
-  constructor(target: PublishTopic) {
+  constructor(target: PublishTopic, plan: PublishPlan) {
     this.#target = target;
+    this.#plan = plan;
   }
 
   async loadFor(
@@ -144,28 +146,33 @@ class EncoderLoader {
     const cacheKey = `${side} ${format}`;
     if (!this.#encoders.has(cacheKey)) {
       const options = { [`${side}-format`]: format === 'json' ? 'json-schema' : String(format) };
-      this.#encoders.set(cacheKey, await loadSelectedEncoder(options, side, this.#target));
+      this.#encoders.set(
+        cacheKey,
+        await loadSelectedEncoder(options, side, this.#target, this.#plan.topicEncoders),
+      );
     }
     return this.#encoders.get(cacheKey);
   }
 }
 
-function withQuotedIntegers(encoder: PayloadEncoder): PayloadEncoder {
-  return { ...encoder, schema: encoder.schema && acceptQuotedIntegers(encoder.schema) };
+function withQuotedNumbers(encoder: PayloadEncoder): PayloadEncoder {
+  return { ...encoder, schema: encoder.schema && acceptQuotedNumbers(encoder.schema) };
 }
 
 /** An encoder may report only some problems at a time, so a value can need several attempts. */
 const maxAttempts = 100;
 
-/** Removes the quotes of an integer if the schema rejects the string. */
-function acceptQuotedIntegers(schema: TopicEncoder): TopicEncoder {
+/** Removes the quotes of a long number if the schema rejects the string. */
+function acceptQuotedNumbers(schema: TopicEncoder): TopicEncoder {
   const encode: TopicEncoder['encode'] = (json) => {
     let text = json;
     for (let attempt = 1; ; attempt++) {
       const result = schema.encode(text);
       const starts = new Set(result.problems?.map(({ start }) => start));
       const unquoted = text.replace(/"(?:[^"\\]|\\.)*"/g, (token, start: number) =>
-        starts.has(start) && /^"-?[1-9]\d{15,}"$/.test(token) ? token.slice(1, -1) : token,
+        starts.has(start) && /^"-?(?=[\d.]{16})(?:0|[1-9]\d*)(?:\.\d+)?(?:e[+-]?\d+)?"$/i.test(token)
+          ? token.slice(1, -1)
+          : token,
       );
       if (unquoted === text || attempt === maxAttempts) return result;
       text = unquoted;
@@ -173,7 +180,7 @@ function acceptQuotedIntegers(schema: TopicEncoder): TopicEncoder {
   };
   const forType: TopicEncoder['forType'] = (name) => {
     const typed = schema.forType(name);
-    return typed && acceptQuotedIntegers(typed);
+    return typed && acceptQuotedNumbers(typed);
   };
   return { ...schema, encode, forType };
 }

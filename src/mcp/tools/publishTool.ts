@@ -32,6 +32,7 @@ const input = z.strictObject({
   keySchema: z.string().optional(),
   valueSchema: z.string().optional().describe('A registry subject, or a schema file in the workspace'),
   valueMessage: z.string().optional().describe('Protobuf message name'),
+  schemaId: z.boolean().optional().describe('false omits the schema ID'),
   mapSchemaIds: z.boolean().optional().describe('false keeps foreign schema IDs'),
   ...sendArguments,
 });
@@ -45,9 +46,9 @@ const warningHints: Partial<Record<PublishWarning['kind'], string>> = {
 export const publishTool = defineTool({
   name: 'publish',
   description:
-    "Publishes messages and returns their partitions and offsets. Encodes with the topic's registry schema or .eddy/schemas.json by default, else sends text. Sends nothing if a message is invalid. Warns if they differ from the topic's recent messages. A message from read is accepted as it is, and keeps its bytes unless you edit it. Pass integers above 2^53 as strings, or without a schema, pass the value as JSON text.",
+    "Publishes messages and returns their partitions and offsets. Encodes with the topic's registry schema or .eddy/schemas.json by default, else sends text. Sends nothing if a message is invalid. Warns if they differ from the topic's recent messages. A message from read is accepted as it is, and keeps its bytes unless you edit it. Pass numbers of over 15 digits as strings, or without a schema, pass the value as JSON text.",
   input,
-  annotations: { readOnlyHint: false, destructiveHint: false },
+  annotations: { readOnlyHint: false, destructiveHint: true },
   async run(args, { clusters, root, signal }) {
     const { topic } = args;
     const { service, registry } = await clusters.get(args.cluster);
@@ -77,6 +78,8 @@ export const publishTool = defineTool({
       partitioner: args.partitioner,
       compression: args.compression,
       mapsSchemaIds: args.mapSchemaIds,
+      'schema-id': args.schemaId,
+      'no-schema-id': args.schemaId === false,
       'key-format': args.keyFormat,
       'key-schema': args.keySchema,
       'value-format': args.valueFormat,

@@ -8,31 +8,21 @@ import {
 } from '../../formats/messages/remedy.ts';
 
 export const publishOptions: OptionTable = {
-  format: undefined,
-  encoding: undefined,
-  separator: undefined,
-  'key-separator': undefined,
-  'parse-headers': undefined,
-  'null-marker': undefined,
   'key-format': toArgument('keyFormat'),
   'key-schema': toArgument('keySchema'),
-  'key-message': undefined,
   'value-format': toArgument('valueFormat'),
   'value-schema': toArgument('valueSchema'),
   'value-message': toArgument('valueMessage'),
-  'header-format': undefined,
-  'schema-registry': undefined,
-  register: undefined,
-  'no-schema-id': undefined,
+  'schema-id': toArgument('schemaId', 'true'),
+  'no-schema-id': { name: 'schemaId', describeUse: () => 'set schemaId to false, with a schema file' },
   'map-schema-ids': toArgument('mapSchemaIds', 'true'),
   'no-map-schema-ids': toArgument('mapSchemaIds', 'false'),
   partitioner: toArgument('partitioner'),
+  partition: toArgument('partition'),
   'keep-partition': { name: 'offset', describeUse: () => 'omit offset from each message' },
   compression: toArgument('compression'),
-  where: undefined,
   key: { name: 'key', describeUse: () => 'give each message a key' },
   headers: { name: 'headers', describeUse: (json) => `add "headers":${json}` },
-  'allow-mismatch': undefined,
 };
 
 /** The arguments of `read` and `wait_for`. */

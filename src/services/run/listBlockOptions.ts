@@ -9,7 +9,7 @@ import {
 import type { RecordSide } from '../../formats/schema/wire.ts';
 
 /** The options of a front end that apply to a whole run. */
-export type RunOptions = Partial<Pick<OptionTable, 'partitioner' | 'compression' | 'schema-registry'>>;
+export type RunOptions = Pick<OptionTable, 'partitioner' | 'compression' | 'schema-registry'>;
 
 export function listBlockOptions(l10n: Localizer, runOptions: RunOptions = {}): OptionTable {
   const toFormatLine = (side: RecordSide): OptionWording => ({
@@ -23,35 +23,25 @@ export function listBlockOptions(l10n: Localizer, runOptions: RunOptions = {}): 
     name: `${side}-format`,
     describeUse: () => l10n.t('set "{0}-format:" to avro, protobuf or json-schema', side),
   });
+  const allowMismatch: OptionWording = {
+    name: '@allow-mismatch',
+    describeUse: () => l10n.t('add "-- @allow-mismatch" to the block'),
+  };
   return {
-    format: undefined,
-    encoding: undefined,
-    separator: undefined,
-    'key-separator': undefined,
-    'parse-headers': undefined,
-    'null-marker': undefined,
     'key-format': toFormatLine('key'),
     'key-schema': toSchemaLine('key'),
-    'key-message': undefined,
     'value-format': toFormatLine('value'),
     'value-schema': toSchemaLine('value'),
-    'value-message': undefined,
-    'header-format': undefined,
     'schema-registry': runOptions['schema-registry'],
-    register: undefined,
-    'no-schema-id': undefined,
-    'map-schema-ids': undefined,
-    'no-map-schema-ids': undefined,
-    partitioner: runOptions.partitioner,
-    'keep-partition': undefined,
-    compression: runOptions.compression,
-    where: undefined,
-    key: undefined,
-    headers: undefined,
-    'allow-mismatch': {
-      name: '@allow-mismatch',
-      describeUse: () => l10n.t('add "-- @allow-mismatch" to the block'),
+    'schema-id': allowMismatch,
+    'no-schema-id': {
+      name: 'value-format',
+      describeUse: (side = 'value') => l10n.t('add "{0}-format: {1}"', side, 'avro(FILE)'),
     },
+    partitioner: runOptions.partitioner,
+    partition: { name: 'partition', describeUse: () => l10n.t('add "partition:" to the block') },
+    compression: runOptions.compression,
+    'allow-mismatch': allowMismatch,
   };
 }
 

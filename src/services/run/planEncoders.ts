@@ -1,5 +1,6 @@
 /** Loads the schema encoders of a plan, for both blocks and the Publish form. */
 import type { PayloadEncoder } from '../../client/produce/encoding/payloadEncoders.ts';
+import type { TopicEncoders } from '../../client/produce/encoding/topicEncoders.ts';
 import type {
   EncoderFailure,
   EncoderRequest,
@@ -50,6 +51,17 @@ export async function withEncoders(
     result = { ...result, encoders: { ...result.encoders, [side]: loaded.encoder } };
   }
   return { plan: result };
+}
+
+/** Replaces a selected schema with a failure if it would add an ID that the applications do not write. */
+export async function checkSchemaId(
+  loaded: LoadedEncoder,
+  side: RecordSide,
+  encoders: TopicEncoders,
+): Promise<LoadedEncoder | { readonly failure: PlanFailure }> {
+  const conflict = loaded.failure ? undefined : await encoders.findIdConflict(side, loaded.encoder);
+  if (conflict === undefined) return loaded;
+  return { failure: { cause: 'schema', message: conflict.text, remedies: conflict.remedies } };
 }
 
 /** Without a format, the key `a` is valid for the schema "string", as in a message file. */

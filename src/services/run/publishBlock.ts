@@ -37,7 +37,7 @@ import { describeKafkaError } from '../savedClusters/failure.ts';
 import { allowMismatchPragma } from './checkBlockShape.ts';
 import { getTopicState } from './getTopicState.ts';
 import { type RunOptions, withRemedies } from './listBlockOptions.ts';
-import { withEncoders } from './planEncoders.ts';
+import { checkSchemaId, withEncoders } from './planEncoders.ts';
 import { checkClusterGuard, checkPartitionsExist } from './preconditions.ts';
 import { readRowFile } from './rowFile.ts';
 import { randomSeed } from './variables.ts';
@@ -139,10 +139,14 @@ export async function prepareProducer(
   if ('failure' in rowResult)
     return { failure: { message: maskSecrets(rowResult.failure, scope.variables) } };
   const allowsMismatch = findPragma(block, allowMismatchPragma) !== undefined;
+  const { encoders } = getTopicState(planResult.plan.topic.text, context);
   const loaded = await withEncoders(
     planResult.plan,
-    (request) => loadEncoder(request, context),
-    allowsMismatch ? undefined : (topic, side) => getTopicState(topic, context).encoders.choose(side),
+    async (request) => {
+      const selected = await loadEncoder(request, context);
+      return allowsMismatch ? selected : await checkSchemaId(selected, request.side, encoders);
+    },
+    allowsMismatch ? undefined : (_, side) => encoders.choose(side),
   );
   if ('failure' in loaded) {
     const message = withRemedies(loaded.failure.message, loaded.failure.remedies, context);

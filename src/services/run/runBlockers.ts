@@ -68,13 +68,18 @@ export function findRunBlockers(
  * Reports undefined variables as errors. The editor only warns, because it does not know which values a run
  * will receive.
  */
-function missingVariables(
-  file: KafkaFile,
-  { overrides, environment, secrets }: RunVariables,
-): readonly KafkaFileProblem[] {
-  return undefinedVariableProblems(file, [...overrides.keys(), ...environment.keys(), ...secrets.keys()])
+function missingVariables(file: KafkaFile, variables: RunVariables): readonly KafkaFileProblem[] {
+  return findUndefinedVariables(file, variables)
     .filter(({ values: [name = ''] }) => !mayBeText({ name }))
     .map((warning) => ({ ...warning, severity: 'error' }));
+}
+
+export function findUndefinedVariables(
+  file: KafkaFile,
+  variables: RunVariables,
+): readonly KafkaFileProblem[] {
+  const { overrides, environment, secrets } = variables;
+  return undefinedVariableProblems(file, [...overrides.keys(), ...environment.keys(), ...secrets.keys()]);
 }
 
 /**

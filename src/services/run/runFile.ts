@@ -9,7 +9,12 @@ import type { PartitionOffset } from '../../client/model.ts';
 import { findBlockProblems } from '../../formats/kafkaFile/findProblems.ts';
 import { planConsumer } from '../../formats/kafkaFile/plan.ts';
 import { readStep } from '../../formats/kafkaFile/steps.ts';
-import type { ConsumerBlock, KafkaFile, ProducerBlock } from '../../formats/kafkaFile/syntax.ts';
+import type {
+  ConsumerBlock,
+  KafkaFile,
+  KafkaFileProblem,
+  ProducerBlock,
+} from '../../formats/kafkaFile/syntax.ts';
 import {
   createBlockScope,
   maskSecrets,
@@ -22,7 +27,7 @@ import { explainFailure } from './explainFailure.ts';
 import { RunFaults } from './faults.ts';
 import { type ActionOutcome, type ActionResult, maxReportedMessages, messageLines } from './outcome.ts';
 import { prepareProducer, publishPrepared } from './publishBlock.ts';
-import { findRunBlockers } from './runBlockers.ts';
+import { findRunBlockers, findUndefinedVariables } from './runBlockers.ts';
 import type { RunContext } from './runContext.ts';
 
 export interface RunOptions {
@@ -42,8 +47,11 @@ interface RunState {
    * there.
    */
   startOffsets?: readonly PartitionOffset[];
-  /** The topics in the last metadata response. */
-  topicNames?: readonly string[];
+  /** The topics that are known to exist. */
+  readonly topicNames: Set<string>;
+  hasListedTopics?: boolean;
+  /** The undefined names that are published as text. */
+  readonly textVariables: readonly KafkaFileProblem[];
 }
 
 const maxTextLength = 4_000;
@@ -72,6 +80,8 @@ export async function runFile(
   const run: RunState = {
     file,
     context: withSanitizedWarnings(context),
+    topicNames: new Set(),
+    textVariables: findUndefinedVariables(file, context.variables),
     faults: brokers && new RunFaults(brokers, service),
   };
   let hasErrored = false;
@@ -127,7 +137,7 @@ async function performAction(action: RunAction, run: RunState): Promise<ActionOu
     return createOutcome('passed', '');
   }
   if (action.kind === 'consumer') return createOutcome('skipped', l10n.t('The block has no expectation.'));
-  const { block } = action.positionedBlock;
+  const { block, start, end } = action.positionedBlock;
   const scope = createBlockScope(file, action.positionedBlock, variables);
   const outcome =
     block.kind === 'producer'
@@ -136,6 +146,7 @@ async function performAction(action: RunAction, run: RunState): Promise<ActionOu
   // `consume` reports the warning about `from`, with resolved variables.
   const warnings = findBlockProblems(block, variables.functions)
     .filter(({ severity, code }) => severity === 'warning' && code !== 'from')
+    .concat(run.textVariables.filter((problem) => start <= problem.start && problem.start < end))
     .map(({ template, values }) => l10n.t(template, ...values))
     .concat(outcome.warnings ?? []);
   return { ...outcome, warnings: [...new Set(warnings)].map((warning) => l10n.t('Warning: {0}', warning)) };
@@ -158,20 +169,18 @@ async function consume(
 }
 
 async function produce(block: ProducerBlock, scope: VariableScope, run: RunState): Promise<ActionOutcome> {
-  const { l10n, signal, service } = run.context;
+  const { l10n, signal } = run.context;
   const prepared = await prepareProducer(block, scope, run.context);
   if ('failure' in prepared) return createOutcome('errored', prepared.failure.message);
   const topic = prepared.plan.topic.text;
-  if (!run.topicNames?.includes(topic)) {
-    // Publishing reports a cluster that does not respond.
-    const cluster = await service.metadata().catch(() => undefined);
-    run.topicNames = cluster?.topics.map(({ name }) => name) ?? [];
-  }
-  const isMissing = !run.topicNames.includes(topic);
+  // Publishing reports a cluster that does not respond.
+  if (!run.topicNames.has(topic)) await loadTopicNames(topic, run).catch(() => {});
+  const isMissing = !run.topicNames.has(topic);
   if (isMissing && (await run.context.approveSideEffect?.({ kind: 'createTopic', topic })) === false)
     return createOutcome('errored', l10n.t('The run was cancelled.'));
   const { sent, messages, failure, warnings } = await publishPrepared(prepared, { signal });
-  const warning = sent.count > 0 ? describeMisspeltTopic(topic, run.topicNames, l10n) : undefined;
+  const warning = sent.count > 0 ? describeMisspeltTopic(topic, [...run.topicNames], l10n) : undefined;
+  if (sent.count > 0) run.topicNames.add(topic);
   const countSummary =
     sent.count > 0 ? l10n.t('Messages published to {0}: {1}.', topic, sent.count) : undefined;
   const reported = warning === undefined ? [] : [warning];
@@ -183,6 +192,15 @@ async function produce(block: ProducerBlock, scope: VariableScope, run: RunState
     warnings: reported,
     messages: messages.slice(-maxReportedMessages).map((message) => messageLines(message, l10n)),
   };
+}
+
+/** Requests all topics only for the first missing one, to suggest a name. */
+async function loadTopicNames(topic: string, run: RunState): Promise<void> {
+  const { service } = run.context;
+  const named = await service.metadata([topic]);
+  const needsAll = !run.hasListedTopics && !named.topics.some(({ name }) => name === topic);
+  run.hasListedTopics ||= needsAll;
+  for (const { name } of (needsAll ? await service.metadata() : named).topics) run.topicNames.add(name);
 }
 
 function createOutcome(state: ActionOutcome['state'], text: string): ActionOutcome {

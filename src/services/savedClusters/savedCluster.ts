@@ -161,9 +161,9 @@ async function buildRegistryProfile(
  * Converts the error for an unreadable certificate file of the registry to a message. The error is not fatal,
  * because the brokers work without the registry.
  */
-function toTlsProblem({ path, code, message }: NodeJS.ErrnoException): Pick<RegistryProfile, 'tlsProblem'> {
-  if (path === undefined) return { tlsProblem: message };
-  return { tlsProblem: `Cannot read ${path}: ${code ?? message}. Check the file and connect again.` };
+function toTlsProblem({ path, code, message }: NodeJS.ErrnoException): Pick<RegistryProfile, 'problem'> {
+  if (path === undefined) return { problem: message };
+  return { problem: `Cannot read ${path}: ${code ?? message}. Check the file and connect again.` };
 }
 
 function buildSaslOptions(saved: SavedCluster, secrets: ClusterSecrets): SaslOptions {

@@ -188,8 +188,8 @@ const partitions: readonly PublishInput[] = [
       value: 'old',
       partition: (otherPartition + step) % partitionCount,
     })),
-    ...asLines({ key: 'a', value: null }),
-    expected: [{ key: 'a', value: null }],
+    ...asLines({ key: 'a', value: 'new' }),
+    expected: [{ key: 'a', value: 'new' }],
   },
   {
     title: 'an export of another topic',

@@ -8,7 +8,7 @@ import { type RecordSide, readFrame, type SchemaFrame } from '../../../formats/s
 import type { EncoderContext } from '../../schemas/encoder.ts';
 import { SchemaDecoder } from '../../schemas/schemaDecoder.ts';
 
-const longBytes = 8;
+export const longBytes = 8;
 const foreignFrames = { contentId: 'Apicurio', globalId: 'Apicurio', glue: 'AWS Glue', azure: 'Azure' };
 
 /** @param isRegistryDown if true, no ID is looked up, and everything that resembles a frame counts as one */

@@ -23,6 +23,7 @@ import {
 } from '../../../formats/schema/wire.ts';
 import type { TopicEncoder } from '../../schemas/encoder.ts';
 import { RegistryError, type RegistryService } from '../../schemas/registryService.ts';
+import { longBytes } from './classifyPayloads.ts';
 import type { StatedSchema } from './loadStatedEncoder.ts';
 import {
   EncodingError,
@@ -119,16 +120,10 @@ export class ExportedSchemas {
     const exported = readExportedPayload(members, side);
     if (exported !== undefined) return this.#checkId(message, exported, frame, line);
     // A long can resemble a schema ID.
-    if (this.#target.mapsSchemaIds && !members.has(`${side}Checksum`))
-      this.#warn(
-        'undecoded',
-        line,
-        this.#l10n.t(
-          '"{0}" was not decoded, so its bytes are unchanged. To map a schema ID, export with the registry.',
-          side,
-        ),
-      );
-    return undefined;
+    if (!this.#target.mapsSchemaIds || members.has(`${side}Checksum`) || bytes.length === longBytes)
+      return undefined;
+    const text = this.#l10n.t('"{0}" was not decoded. To map its schema ID, export with the registry.', side);
+    throw createIdError(line, text);
   }
 
   async #encodeAsStated(
@@ -157,14 +152,11 @@ export class ExportedSchemas {
     if (exported.name === schema.name && encoder.conflict === undefined) return undefined;
     if (exported.name === undefined) {
       const isSelected = encoder.format.name === 'schema' && encoder.format.message !== undefined;
-      if (isSelected || schema.messages.length < 2 || this.#warnings.has('unnamed')) return undefined;
-      const text = this.#l10n.t(
-        '"{0}" has no type name, so it is encoded as {1}. For another type, select its Protobuf message, or use a JSON export.',
-        side,
-        schema.name ?? schema.kind,
-      );
-      this.#warn('unnamed', line, text);
-      return undefined;
+      if (isSelected || schema.messages.length < 2) return undefined;
+      const template =
+        '"{0}" has no type name, and its schema has several Protobuf messages. Use a JSON export.';
+      const remedy: Remedy = { option: `${side}-message`, goal: 'To select a schema, {0}.' };
+      throw new EncodingError(line, template, side).withRemedies('severalTypes', remedy);
     }
     const typed = await this.#findType(exported.name, encoder);
     if (typed !== undefined) {

@@ -7,7 +7,7 @@ import type { Remedy } from '../../../formats/messages/remedy.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
 import { loadEncoder } from '../../schemas/encoder.ts';
 import type { PayloadEncoder } from './payloadEncoders.ts';
-import { type EncodedTopic, toRejectingEncoder } from './topicEncoders.ts';
+import { type EncodedTopic, type TopicEncoders, toRejectingEncoder } from './topicEncoders.ts';
 
 export interface StatedSchema {
   readonly side: RecordSide;
@@ -18,11 +18,10 @@ export interface StatedSchema {
 /**
  * The fields mean the same as the lines of a PRODUCER block. If they cannot be used, the result has a
  * conflict.
- * @param topicEncoder the encoder that the line would get without its fields
  */
 export async function loadStatedEncoder(
   { side, format, schema }: StatedSchema,
-  topicEncoder: PayloadEncoder | undefined,
+  topicEncoders: TopicEncoders,
   target: EncodedTopic,
   omitsId = false,
 ): Promise<PayloadEncoder> {
@@ -42,12 +41,16 @@ export async function loadStatedEncoder(
     const text = l10n.t('Omitting the schema ID requires a schema file, but this line states a subject.');
     return toRejectingEncoder({ code: 'unusableSchema', text, remedies: [{ option: `${side}-schema` }] });
   }
+  const topicEncoder = await topicEncoders.choose(side);
   const registered = topicEncoder?.conflict === undefined ? topicEncoder?.schema : undefined;
   const stated = loaded.failure === undefined ? loaded.encoder : loaded.local;
   // A generated class registers another text than its file, so the type's name identifies the schema.
   const isSameType = stated?.name !== undefined && stated.name === registered?.name;
   if (topicEncoder !== undefined && isSameType && loaded.failure?.toRegister) return topicEncoder;
-  if (loaded.failure === undefined) return { format: requested, schema: loaded.encoder, isExplicit: true };
+  if (loaded.failure === undefined) {
+    const conflict = await topicEncoders.findIdConflict(side, stated);
+    return conflict ? toRejectingEncoder(conflict) : { format: requested, schema: stated, isExplicit: true };
+  }
   const { cause, message: text, toRegister } = loaded.failure;
   const remedies: Remedy[] = cause === 'noRegistry' ? [{ option: 'schema-registry' }] : [];
   if (toRegister?.file !== undefined)

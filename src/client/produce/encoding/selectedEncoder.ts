@@ -10,12 +10,12 @@ import { type EncoderFailure, loadEncoder } from '../../schemas/encoder.ts';
 import { RegistryError } from '../../schemas/registryService.ts';
 import { OptionError } from '../optionError.ts';
 import type { PayloadEncoder } from './payloadEncoders.ts';
-import { type EncodedTopic, topicSchemaRequest } from './topicEncoders.ts';
+import { type EncodedTopic, type TopicEncoders, topicSchemaRequest } from './topicEncoders.ts';
 
 export type EncoderOptions = {
   readonly [Name in `${RecordSide}-${'format' | 'schema' | 'message'}`]?: string | undefined;
 } & {
-  readonly 'no-schema-id'?: boolean;
+  readonly [Name in 'schema-id' | 'no-schema-id']?: boolean | undefined;
 };
 
 export const omitSchemaId: Remedy = { option: 'no-schema-id', goal: 'To send no schema ID, {0}.' };
@@ -29,6 +29,7 @@ export async function loadSelectedEncoder(
   options: EncoderOptions,
   side: RecordSide,
   target: EncodedTopic,
+  topicEncoders: TopicEncoders,
 ): Promise<PayloadEncoder | undefined> {
   const format = parseFormatOption(options, side);
   const requested = readSchemaOptions(options, side, format, target.registry !== undefined);
@@ -37,6 +38,8 @@ export async function loadSelectedEncoder(
   if (loaded.failure?.cause === 'registry') throw new RegistryError('rejected', loaded.failure.message);
   if (loaded.failure !== undefined) throw toOptionError(options, side, loaded.failure);
   const schema = loaded.encoder;
+  const conflict = await topicEncoders.findIdConflict(side, schema);
+  if (conflict !== undefined) throw new OptionError(`${side}-schema`, conflict.text, ...conflict.remedies);
   return { format: { ...requested, name: 'schema', kind: schema.kind }, schema, isExplicit: true };
 }
 

@@ -2,12 +2,11 @@
  * Loads the encoders of a topic for which the user has selected none. It applies the topic's entry in
  * `.eddy/schemas.json`, or else collects the evidence from which `chooseSchema` decides.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { readFormat } from '../../../formats/kafkaFile/formats.ts';
 import {
   chooseSchema,
   describeMissingRegistry,
-  isPlainDespiteSubject,
+  findUnexpectedId,
   listOverrides,
   type SchemaConflict,
   type SchemaDecision,
@@ -15,8 +14,13 @@ import {
 } from '../../../formats/messages/chooseSchema.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import { parseSchemaOrigin, type RequestedSchema } from '../../../formats/schema/origin.ts';
-import { type RecordSide, readFrame } from '../../../formats/schema/wire.ts';
-import { type EncoderContext, type LoadedEncoder, loadEncoder } from '../../schemas/encoder.ts';
+import type { RecordSide } from '../../../formats/schema/wire.ts';
+import {
+  type EncoderContext,
+  type LoadedEncoder,
+  loadEncoder,
+  type TopicEncoder,
+} from '../../schemas/encoder.ts';
 import { SchemaDecoder } from '../../schemas/schemaDecoder.ts';
 import { isFromOtherContext } from '../../schemas/subjectContext.ts';
 import { findTopicChoice } from '../../schemas/topicChoices.ts';
@@ -40,7 +44,6 @@ export const topicSchemaRequest: RequestedSchema = {
   message: undefined,
 };
 
-const registryGraceMs = 500;
 const noMessages: RecentMessages = {
   applications: [],
   readAll: async () => [],
@@ -52,15 +55,17 @@ const noMessages: RecentMessages = {
 export class TopicEncoders {
   readonly #target: EncodedTopic;
   readonly #omitsId: boolean;
+  readonly #addsId: boolean;
   readonly #evidence: TopicEvidence | undefined;
   readonly #chosen = new Map<RecordSide, Promise<PayloadEncoder | undefined>>();
   #recent: Promise<RecentMessages> | undefined;
   #awaited: Promise<RecentMessages> | undefined;
 
-  /** @param omitsId if true, only a schema file is used, and no schema ID is written */
-  constructor(target: EncodedTopic, omitsId = false) {
-    this.#target = omitsId ? { ...target, registry: undefined } : target;
-    this.#omitsId = omitsId;
+  /** @param writesId the user's choice. If it is false, only a schema file is used. */
+  constructor(target: EncodedTopic, writesId?: boolean) {
+    this.#omitsId = writesId === false;
+    this.#addsId = writesId === true;
+    this.#target = this.#omitsId ? { ...target, registry: undefined } : target;
     this.#evidence = target.service && (target.evidence ?? new TopicEvidence(target.service));
   }
 
@@ -69,9 +74,18 @@ export class TopicEncoders {
    * so that tombstones and exported bytes can still be sent.
    */
   choose(side: RecordSide): Promise<PayloadEncoder | undefined> {
-    const chosen = this.#chosen.get(side) ?? this.#choose(side);
+    const chosen = this.#chosen.get(side) ?? this.#chooseAndCheck(side);
     this.#chosen.set(side, chosen);
     return chosen;
+  }
+
+  /** Returns a conflict if the schema would add an ID that the applications do not write. */
+  async findIdConflict(side: RecordSide, schema?: TopicEncoder): Promise<SchemaConflict | undefined> {
+    const { choices, topic, l10n } = this.#target;
+    const isIntended = this.#addsId || findTopicChoice(choices, topic, side)?.frame === 'confluent';
+    if (schema?.id === undefined || isIntended) return undefined;
+    const applications = await classifyPayloads((await this.#readRecent()).applications, side, this.#target);
+    return findUnexpectedId({ topic, side, applications }, l10n);
   }
 
   /** Returns true if the encoder's file is used without a schema ID, but most recent messages have one. */
@@ -87,6 +101,12 @@ export class TopicEncoders {
     const decoder = new SchemaDecoder({ choices: unframed, registry, l10n });
     const decoded = await Promise.all(framed.map((record) => decoder.decode(record, side)));
     return decoded.filter((payload) => payload?.json === undefined).length > records.length / 2;
+  }
+
+  async #chooseAndCheck(side: RecordSide): Promise<PayloadEncoder | undefined> {
+    const encoder = await this.#choose(side);
+    const conflict = await this.findIdConflict(side, encoder?.schema);
+    return conflict === undefined ? encoder : toRejectingEncoder(conflict);
   }
 
   async #choose(side: RecordSide): Promise<PayloadEncoder | undefined> {
@@ -107,10 +127,7 @@ export class TopicEncoders {
 
   async #followEvidence(side: RecordSide): Promise<PayloadEncoder | undefined> {
     const { registry, choices, topic, l10n, onWarning } = this.#target;
-    const loading = this.#load(side, topicSchemaRequest);
-    const [isSlow, recent] = await Promise.all([isRegistrySlow(loading), this.#readRecent()]);
-    if (isSlow && (await this.#needsNoRegistry(recent, side))) return undefined;
-    const loaded = await loading;
+    const [loaded, recent] = await Promise.all([this.#load(side, topicSchemaRequest), this.#readRecent()]);
     const subject = toSubjectEvidence(loaded);
     let decision = await this.#decide(side, subject, recent);
     if (this.#evidence && subject.state === 'found' && decision.conflict !== undefined) {
@@ -138,18 +155,9 @@ export class TopicEncoders {
     const ownRecords = applications.length === 0 ? await recent.readAll() : [];
     const own = await classifyPayloads(ownRecords, side, this.#target, isRegistryDown);
     const isEmpty = recent.applications.length + ownRecords.length === 0;
-    let readFailure = recent.isDenied ? undefined : recent.failure;
+    let { failure: readFailure, isDenied } = recent;
     if (readFailure === '') readFailure = l10n.t('A partition is unavailable, or responds too slowly.');
-    return chooseSchema({ topic, side, subject, applications, own, isEmpty, readFailure }, l10n);
-  }
-
-  /** Returns true if the values are sent as typed with any subject, and the side shows no schema. */
-  async #needsNoRegistry({ applications }: RecentMessages, side: RecordSide): Promise<boolean> {
-    const values = await classifyPayloads(applications, 'value', this.#target, true);
-    const hasFrame = applications.some(
-      ({ [side]: bytes, headers }) => bytes && readFrame(side, bytes, headers),
-    );
-    return !hasFrame && isPlainDespiteSubject(values, 'value');
+    return chooseSchema({ topic, side, subject, applications, own, isEmpty, readFailure, isDenied }, l10n);
   }
 
   #load(side: RecordSide, requested: RequestedSchema): Promise<LoadedEncoder> {
@@ -176,10 +184,6 @@ export async function loadTopicEncoders(
     if (encoder !== undefined) encoders.set(side, encoder);
   }
   return { encoders };
-}
-
-function isRegistrySlow(request: Promise<unknown>): Promise<boolean> {
-  return Promise.race([request.then(() => false), sleep(registryGraceMs, true, { ref: false })]);
 }
 
 function toSubjectEvidence(loaded: LoadedEncoder): SubjectEvidence {

@@ -5,7 +5,6 @@
  */
 
 import type { Localizer } from '../../../base/localizer.ts';
-import { startsLikeUtf16 } from '../../../base/text/decodeText.ts';
 import type { Zone } from '../../../base/time/timeZone.ts';
 import { findMessageTable, hasKeyColumn, listUnknownColumns } from '../../../formats/messages/csv/csvRow.ts';
 import { separatorLine, type TableOptions } from '../../../formats/messages/csv/csvTable.ts';
@@ -47,6 +46,7 @@ export interface LayoutOptions extends TableOptions {
 
 /**
  * - `text`: each line is a value, also an empty line.
+ * - `pipedJson`: like `text`, but blank lines are skipped.
  * - `consoleLines`: each line has the columns of Kafka's console tools.
  * - `values`: each line is a JSON value. Blank lines are skipped.
  * - `json`: each line is a JSON message with the fields of an export. Blank lines are skipped.
@@ -55,7 +55,7 @@ export interface LayoutOptions extends TableOptions {
  * - `csv`: a header, and one message per row.
  * - `whole`: one value.
  */
-export type InputLayout = Exclude<InputFormat, 'csv-messages'> | 'consoleLines' | 'document';
+export type InputLayout = Exclude<InputFormat, 'csv-messages'> | 'pipedJson' | 'consoleLines' | 'document';
 
 /** The first bytes of gzip, ZIP (also .xlsx), .xls, Avro container files and Parquet. */
 const archiveSignature = /^(?:1f8b08|504b0304|d0cf11e0|4f626a01|5041523115)/;
@@ -64,8 +64,7 @@ const listFileName = /\.(?:[ct]sv|jsonl|ndjson)(?:\.gz)?$/i;
 
 /** @throws {LineError} if the input is ambiguous, or needs an option */
 export async function chooseLayout(input: InputBytes, options: LayoutOptions): Promise<InputLayout> {
-  const { format, fileName, separator, overrides = {} } = options;
-  const named = formatOfName(fileName ?? '');
+  const { format, fileName, overrides = {} } = options;
   if (format === 'text') return splitsLines(overrides) ? 'consoleLines' : format;
   const { bytes } = await input.peekLine();
   if (archiveSignature.test(bytes.toString('hex', 0, 5))) {
@@ -74,11 +73,19 @@ export async function chooseLayout(input: InputBytes, options: LayoutOptions): P
     const template = 'This is not a text file. Save it as CSV or JSON Lines.';
     throw new FileSyntaxError(1, template).withRemedies('ambiguousInput', ...lineOrWholeRemedies);
   }
-  if (named !== 'binary' && startsLikeUtf16(bytes)) throw TextEncodingError.at(1, bytes, undefined);
+  const layout = await classifyInput(input, options);
+  if (layout !== 'whole' && bytes.includes(0)) throw TextEncodingError.at(1, bytes, undefined);
+  return layout;
+}
+
+async function classifyInput(input: InputBytes, options: LayoutOptions): Promise<InputLayout> {
+  const { format, fileName, separator, overrides = {} } = options;
+  const named = formatOfName(fileName ?? '');
   if (splitsLines(overrides)) return 'consoleLines';
   const hasSeparator = separator !== undefined && (format === undefined || format === 'values');
   if (format === 'csv' || format === 'csv-messages' || hasSeparator) return 'csv';
   const [line = ''] = await input.peekTexts(1);
+  if (format === undefined && /^%PDF-\d/.test(line)) return 'whole';
   if (await startsDocument(input, line, options)) return 'document';
   const isJsonLine = isJsonContainer(line);
   if (format === 'json' || isToolFormat(format)) return format;
@@ -87,7 +94,7 @@ export async function chooseLayout(input: InputBytes, options: LayoutOptions): P
     if (tool !== undefined) return tool;
     if (isJsonLine ? isMessageLine(line) : looksLikeMessage(line)) return 'json';
   }
-  if (isJsonLine) return fileName === undefined && format === undefined ? 'text' : 'values';
+  if (isJsonLine) return fileName === undefined && format === undefined ? 'pipedJson' : 'values';
   if (named === 'csv' || hasMessageHeader(await peekHeader(input))) return 'csv';
   if (named === 'json' || named === 'jsonl' || format === 'values') return 'values';
   if (named === 'binary') return 'whole';

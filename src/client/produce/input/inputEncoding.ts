@@ -3,50 +3,87 @@ import { isUtf8 } from 'node:buffer';
 import { createDecoder } from '../../../base/text/decodeText.ts';
 import { findLocaleEncoding, getEncodingName, type TextEncoding } from '../../../base/text/textEncoding.ts';
 import { FileSyntaxError, type LineErrorCode } from '../../../formats/messages/lineError.ts';
-import type { InputBytes } from './inputBytes.ts';
+import { linesRemedy } from './isOneValue.ts';
 
 export interface TextReading {
   readonly encoding: TextEncoding;
-  /** A part of the invalid line, as this encoding reads it. */
+  /** A part of the invalid line, and later words in which the encodings differ. */
   readonly example: string;
 }
 
 /** The input is not valid in its encoding. */
 export class TextEncodingError extends FileSyntaxError {
   override code: LineErrorCode = 'invalidEncoding';
-  /** The invalid line, if no encoding was stated. */
-  #lineBytes: Buffer | undefined;
+  /** The invalid line and the bytes after it, if no encoding was stated. */
+  #unread: { readonly bytes: Buffer; readonly rest: Buffer } | undefined;
 
   /** @param stated undefined if neither the user nor a byte order mark has stated an encoding */
-  static at(line: number, bytes: Buffer, stated: TextEncoding | undefined): TextEncodingError {
+  static at(line: number, bytes: Buffer, stated: TextEncoding | undefined, rest = bytes): TextEncodingError {
     const error = isUtf8(bytes)
       ? new TextEncodingError(line, 'This line has zero bytes, so it is not text in UTF-8.')
       : new TextEncodingError(line, 'This is not valid {0}.', getEncodingName(stated ?? 'utf8'));
-    if (stated === undefined) error.#lineBytes = bytes;
+    if (bytes.includes(0))
+      error.remedies = [{ option: 'encoding', goal: 'To convert text, {0}.' }, linesRemedy];
+    if (stated === undefined) error.#unread = { bytes, rest };
     return error;
   }
 
   /**
-   * Returns the line in each usual encoding in which it is valid.
+   * Returns each different reading of the text in the usual encodings in which it is valid.
    * @param locales the user's languages, whose encodings are first
    */
   listReadings(...locales: readonly string[]): readonly TextReading[] {
-    const bytes = this.#lineBytes;
-    if (bytes === undefined) return [];
+    if (this.#unread === undefined) return [];
+    const { bytes, rest } = this.#unread;
     const preferred = [...locales, Intl.DateTimeFormat().resolvedOptions().locale].map(findLocaleEncoding);
     const encodings = bytes.includes(0) ? ['utf16le', 'utf16be'] : [...preferred, ...usualEncodings];
-    return [...new Set(encodings)].flatMap((encoding) => {
+    let readings = encodings.flatMap((encoding) => {
       const example = encoding && readExample(bytes, encoding);
       return encoding && example ? { encoding, example } : [];
     });
+    for (const word of bytes.includes(0) ? [] : listWords(rest)) {
+      const valid = readings.filter(({ encoding }) => readExample(word, encoding) !== undefined);
+      const longer = valid.map(({ encoding, example }) => ({
+        encoding,
+        example: `${example} … ${readExample(word, encoding)}`,
+      }));
+      readings = withoutRepeats(longer).length > withoutRepeats(valid).length ? longer : valid;
+    }
+    return withoutRepeats(readings);
   }
 }
 
-const usualEncodings: readonly TextEncoding[] = ['windows1252', 'euckr', 'shiftjis', 'gbk', 'windows1251'];
+/** The readings are compared in this much of an input. */
+export const maxComparedBytes = 16 * 2 ** 20;
+const usualEncodings: readonly TextEncoding[] = [
+  'windows1252',
+  'windows1250',
+  'euckr',
+  'shiftjis',
+  'gbk',
+  'windows1251',
+];
 /** An example starts this many bytes before the first one that is not ASCII. */
 const contextBytes = 20;
 const maxExampleLength = 60;
 const maxExaminedBytes = 64 * 1024;
+
+/** Yields the first word with each byte above ASCII. The second byte of a character can be `@` or higher. */
+function* listWords(bytes: Buffer): Generator<Buffer> {
+  const seen = new Set<string>();
+  const text = bytes.toString('latin1', 0, maxComparedBytes);
+  for (const [word] of text.matchAll(/(?<![@-\xff])[@-\x7f]*[\x80-\xff][@-\xff]*/g)) {
+    const { size } = seen;
+    for (const character of word) if (character >= '\x80') seen.add(character);
+    if (seen.size > size) yield Buffer.from(`${word} `, 'latin1');
+  }
+}
+
+function withoutRepeats(readings: readonly TextReading[]): readonly TextReading[] {
+  return readings.filter(
+    ({ example }, index) => readings.findIndex((other) => other.example === example) === index,
+  );
+}
 
 /** Returns undefined if the line is invalid in the encoding, or has control characters in it. */
 function readExample(line: Buffer, encoding: TextEncoding): string | undefined {
@@ -55,26 +92,6 @@ function readExample(line: Buffer, encoding: TextEncoding): string | undefined {
   const text = decoded.replace(/\s+/g, ' ').trim();
   if (/[\p{Cc}\uFFFD]/u.test(text)) return undefined;
   return `${start > 0 ? '…' : ''}${text.slice(0, maxExampleLength)}${text.length > maxExampleLength ? '…' : ''}`;
-}
-
-/**
- * Lines and binary data keep their bytes, but UTF-16 would be split inside its characters, or not at all.
- * @param mayBeBinary true if one ASCII character is no evidence, because short binary data can contain it
- * @throws {TextEncodingError} if the start of the input is text in UTF-16
- */
-export async function rejectUtf16(input: InputBytes, mayBeBinary: boolean): Promise<void> {
-  const start = await input.peek(maxExaminedBytes);
-  if (!start.includes(0)) return;
-  const countSpaces = (text: string): number => text.match(/[ \r\n]/g)?.length ?? 0;
-  for (const encoding of ['utf16le', 'utf16be']) {
-    // The colours of a log start with ESC.
-    const text = createDecoder(encoding).write(start).replaceAll('\x1b', '');
-    if (/[^\P{Cc}\s]|\uFFFD/u.test(text)) continue;
-    if (mayBeBinary && text.replace(/\P{ASCII}/gu, '').length < 2) continue;
-    // A zero byte in other data can also be next to a space or a line ending, but not next to most of them.
-    if (countSpaces(text) > countSpaces(start.toString('latin1')) / 2)
-      throw TextEncodingError.at(1, start, undefined);
-  }
 }
 
 /**
@@ -123,5 +140,6 @@ export async function* convertToUtf8(
     yield* convert(decoder.write(chunk), () => strictDecoder.write(chunk));
   }
   // Tools such as `head` cut UTF-16 inside its line feed.
-  if (lastByte !== 0x0a) yield* convert(decoder.end() ?? '', () => strictDecoder.end());
+  const isCut = encoding === 'utf16le' && lastByte === 0x0a;
+  if (!isCut) yield* convert(decoder.end() ?? '', () => strictDecoder.end());
 }

@@ -8,7 +8,7 @@ import { LineError } from '../../../formats/messages/lineError.ts';
 import type { LargeText } from '../../../formats/messages/textWindow.ts';
 import { ByteSpool } from '../byteSpool.ts';
 import { InputBytes } from './inputBytes.ts';
-import { convertToUtf8, findInvalidLine, TextEncodingError } from './inputEncoding.ts';
+import { convertToUtf8, findInvalidLine, maxComparedBytes, TextEncodingError } from './inputEncoding.ts';
 import { maxBufferedMb, readLineBlocks } from './lineBlocks.ts';
 
 const utf8MarkBytes = 3;
@@ -24,9 +24,11 @@ export class InputText {
   encoding: TextEncoding | undefined;
   readonly #original: InputBytes;
   readonly #spool = new ByteSpool();
+  readonly #isFile: boolean;
   #markedEncoding: TextEncoding | undefined;
 
-  constructor(chunks: AsyncIterable<Buffer>) {
+  constructor(chunks: AsyncIterable<Buffer>, isFile = false) {
+    this.#isFile = isFile;
     this.#original = new InputBytes(chunks);
     this.bytes = this.#original;
   }
@@ -62,11 +64,15 @@ export class InputText {
    * @throws {TextEncodingError} after the lines before the invalid one
    */
   async *readUtf8({ allowsZero = false } = {}): AsyncGenerator<Buffer> {
-    for await (const block of this.readBytes()) {
+    const blocks = this.readBytes();
+    for await (const block of blocks) {
       const invalid = findInvalidLine(block, allowsZero);
       const valid = block.subarray(0, invalid?.start);
       yield convertLoneCrBytes(valid);
-      if (invalid !== undefined) throw TextEncodingError.at(this.line, invalid.bytes, this.encoding);
+      if (invalid === undefined) continue;
+      // Later lines can distinguish the encodings, but an open pipe must not wait for them.
+      const rest = this.#isFile ? await new InputBytes(blocks).peek(maxComparedBytes) : Buffer.alloc(0);
+      throw TextEncodingError.at(this.line, invalid.bytes, this.encoding, Buffer.concat([block, rest]));
     }
   }
 
@@ -91,10 +97,11 @@ export class InputText {
       yield [];
     }
     const isChecked = isValid && partialCharacter.length === 0;
-    const invalid = isChecked ? undefined : findInvalidLine(Buffer.concat([...spool]));
-    if (invalid !== undefined)
-      throw TextEncodingError.at(invalid.lineCount + 1, invalid.bytes, this.encoding);
-    return { [Symbol.iterator]: () => decodePieces(spool) };
+    const unchecked = Buffer.concat(isChecked ? [] : [...spool]);
+    const invalid = findInvalidLine(unchecked);
+    if (invalid === undefined) return { [Symbol.iterator]: () => decodePieces(spool) };
+    const { lineCount, bytes, start } = invalid;
+    throw TextEncodingError.at(lineCount + 1, bytes, this.encoding, unchecked.subarray(start));
   }
 
   /** Releases the spool, and the input if it was not read to the end. */

@@ -8,7 +8,6 @@ import { checkXml } from '../../../formats/messages/input/xmlDocument.ts';
 import { FileSyntaxError } from '../../../formats/messages/lineError.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import type { InputBytes } from './inputBytes.ts';
-import { rejectUtf16 } from './inputEncoding.ts';
 
 export const linesRemedy: Remedy = {
   option: 'format',
@@ -33,7 +32,7 @@ export function isBinary(bytes: Buffer): boolean {
 /**
  * Reads the whole input only if its first line can start one value.
  * @param fileName undefined for a stream, whose later lines may not have arrived
- * @throws {FileSyntaxError} if the input can be both, or can be UTF-16 without a byte order mark
+ * @throws {FileSyntaxError} if the input can be both
  */
 export async function isOneValue(
   input: InputBytes,
@@ -44,9 +43,7 @@ export async function isOneValue(
     if (checkXml((await input.peekAll()).toString().trim()) === 'complete') return true;
     throw ambiguousValueError(1);
   }
-  const mayBeBinary = formatOfName(fileName ?? '') !== 'text' && (await mayStartBinaryValue(input));
-  if (mayBeBinary || fileName !== undefined) await rejectUtf16(input, mayBeBinary);
-  if (!mayBeBinary) return false;
+  if (formatOfName(fileName ?? '') === 'text' || !(await mayStartBinaryValue(input))) return false;
   const bytes = await input.peekAll();
   // MessagePack and Protobuf with only strings have no control characters.
   if (isLikelyMessagePack(bytes) || (bytes[0] === lineFeed && readRawFields(bytes) !== undefined))

@@ -37,7 +37,7 @@ import { encodeMessage, encodeValue, type PayloadEncoders } from '../encoding/pa
 import { chooseLayout, type LayoutOptions } from './chooseLayout.ts';
 import { convertLoneCrBytes, InputText } from './inputText.ts';
 import { InputWarner } from './inputWarner.ts';
-import { linesRemedy } from './isOneValue.ts';
+import { ambiguousValueError, isBinary, linesRemedy } from './isOneValue.ts';
 import { LineCursor } from './lineBlocks.ts';
 import { readTable } from './readTable.ts';
 import { ValueChecker } from './valueChecker.ts';
@@ -121,7 +121,7 @@ class MessageReader {
     this.#overriding = hasOverrides ? new OverridingEncoder(overrides, encoders) : undefined;
     this.#warner = new InputWarner(options, hasOverrides);
     this.#checker = options.format === undefined ? new ValueChecker(options) : undefined;
-    this.#input = new InputText(chunks);
+    this.#input = new InputText(chunks, options.fileName !== undefined);
   }
 
   /** Yields the messages of each block. Each result must be consumed before the next one is requested. */
@@ -130,10 +130,13 @@ class MessageReader {
     const { overrides = {}, format, encoding, onFormat } = this.#options;
     try {
       // A byte order mark does not apply to data that is sent unchanged.
-      const isBinary = format === undefined && formatOfName(this.#options.fileName ?? '') === 'binary';
-      const keepsBytes = format === 'whole' || ((format === 'text' || isBinary) && !splitsLines(overrides));
+      const hasBinaryName = format === undefined && formatOfName(this.#options.fileName ?? '') === 'binary';
+      const keepsBytes =
+        format === 'whole' || ((format === 'text' || hasBinaryName) && !splitsLines(overrides));
       await input.open(encoding, keepsBytes);
-      const layout = format === 'whole' ? format : await chooseLayout(input.bytes, this.#options);
+      const chosen = format === 'whole' ? format : await chooseLayout(input.bytes, this.#options);
+      const layout = chosen === 'pipedJson' ? 'text' : chosen;
+      const skipsBlank = chosen !== 'text' || overrides.keyField !== undefined;
       if (layout === 'document') return yield* this.#readDocument();
       if (layout === 'consoleLines') return yield* this.#readConsoleLines(overrides);
       onFormat?.(format === 'csv-messages' ? format : layout);
@@ -150,7 +153,7 @@ class MessageReader {
       for await (const block of isRaw ? input.readBytes() : input.readUtf8({ allowsZero })) {
         if (layout === 'json') yield this.#readMessageLines(block);
         else if (isToolFormat(layout)) yield this.#readToolLines(convertLoneCrBytes(block), layout);
-        else yield this.#readValues(block, layout);
+        else yield this.#readValues(block, layout, skipsBlank);
       }
     } finally {
       await input.close();
@@ -184,10 +187,11 @@ class MessageReader {
   }
 
   #readToolMessage(bytes: Buffer, tool: ToolFormat, line: number): PendingMessage {
-    const { encoders = noEncoders, l10n, zone } = this.#options;
+    const { encoders = noEncoders, format, l10n, zone } = this.#options;
     this.#warner.isToolExport = true;
     const parsed = readToolMessage(bytes, {
       tool,
+      isStated: format !== undefined,
       line,
       zone,
       hasEncoder: (side) => encoders.has(side),
@@ -240,18 +244,19 @@ class MessageReader {
     for await (const block of blocks) yield readBlock(block);
   }
 
-  *#readValues(block: Buffer, layout: 'text' | 'values'): Generator<LineMessage> {
-    const { encoders = noEncoders, isValidated, overrides } = this.#options;
+  *#readValues(block: Buffer, layout: 'text' | 'values', skipsBlank: boolean): Generator<LineMessage> {
+    const { encoders = noEncoders, isValidated, fileName } = this.#options;
     const isUnchanged = encoders.size === 0 && this.#overriding === undefined;
-    const skipsBlank = layout === 'values' || overrides?.keyField !== undefined;
     const checker = this.#checker;
     const checksBytes = layout === 'text' && !isUtf8(block);
+    const mayBeOneValue =
+      fileName !== undefined && !isValidated && (formatOfName(fileName) ?? 'binary') === 'binary';
     const hasTabs = block.includes(0x09);
     for (const cursor = new LineCursor(block); cursor.next();) {
       const line = this.#input.line++;
       if (skipsBlank && cursor.isBlank()) continue;
       const value = block.subarray(cursor.start, cursor.end);
-      if (line <= 2) checker?.checkLineEnd(value, line);
+      if (checker && mayBeOneValue && isBinary(value)) throw ambiguousValueError(line);
       if (checker?.needsValues) checker.checkValue({ line, json: value.toString().trim() });
       if (hasTabs) checker?.checkColumns(value, line);
       if (checksBytes) checker?.checkBytes(value, line, encoders.has('value'));

@@ -8,7 +8,6 @@ import { isKeyedMessage, listExtraFields } from '../../../formats/messages/jsonL
 import { FileSyntaxError } from '../../../formats/messages/lineError.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import type { LayoutOptions } from './chooseLayout.ts';
-import { TextEncodingError } from './inputEncoding.ts';
 import { formatFields } from './inputWarner.ts';
 import { ambiguousValueError, isBinary, lineOrWholeRemedies, linesRemedy } from './isOneValue.ts';
 
@@ -16,7 +15,6 @@ import { ambiguousValueError, isBinary, lineOrWholeRemedies, linesRemedy } from 
 export class ValueChecker {
   readonly #options: LayoutOptions;
   #first: JsonItem | undefined;
-  #firstLine = Buffer.alloc(0);
   #isFirstJson = false;
   #hasWarnedAboutBytes = false;
   /** False after the second value. */
@@ -44,17 +42,6 @@ export class ValueChecker {
     const { l10n, onWarning } = this.#options;
     const goal = 'To send each row of a table as JSON, {0}.';
     onWarning(l10n.t('Each line is sent as text.'), [{ option: 'format', value: 'csv', goal }]);
-  }
-
-  /**
-   * A line feed in UTF-16LE ends with a zero byte, which starts line 2. An open pipe must not wait for it.
-   * @throws {TextEncodingError} if line 1 ends with that line feed, unless the file name means text
-   */
-  checkLineEnd(bytes: Buffer, line: number): void {
-    if (formatOfName(this.#options.fileName ?? '') === 'text') return;
-    if (line === 1) this.#firstLine = Buffer.concat([bytes, Buffer.from('\n', 'utf16le')]);
-    if (line === 2 && bytes[0] === 0 && this.#firstLine.length % 2 === 0)
-      throw TextEncodingError.at(line, this.#firstLine, undefined);
   }
 
   /** @throws {FileSyntaxError} if the line has the columns of the console consumer */

@@ -24,6 +24,8 @@ interface KeyPlacement {
   readonly partition: number;
 }
 
+type SampledMessage = Pick<StoredRecord, 'key' | 'value' | 'partition'>;
+
 /** The limit for the probability that a hash matches the sample by chance. */
 const maxChance = 0.01;
 
@@ -38,14 +40,27 @@ export async function detectPartitioner(
   evidence = new TopicEvidence(service),
 ): Promise<Detection> {
   const { applications, readAll, failure } = await evidence.read(topic);
-  let detected = inferPartitioner(applications, partitionCount);
+  const stored = (applications.length > 0 || failure !== undefined ? applications : await readAll()).filter(
+    isPlaced,
+  );
+  const explaining = inferPartitioner(stored, partitionCount);
+  let detected = explaining;
   if (detected === undefined && failure === undefined)
     detected = inferPartitioner(await readAll(), partitionCount);
   const partitioner = detected ?? 'murmur2';
-  const keyPartitions = findOtherPartitions(applications, partitionCount, partitioner);
-  const followsKeys = keyPartitions.size > 0 && (await isCompacted(service, topic).catch(() => false));
   const isUnread = detected === undefined && failure !== undefined;
-  return { partitioner, keyPartitions: followsKeys ? keyPartitions : undefined, isUnread };
+  const moved = stored.filter(
+    ({ key, partition }) => partitionForKey(key, partitionCount, partitioner) !== partition,
+  );
+  const followsKeys = moved.length > 0 && (await isCompacted(service, topic).catch(() => false));
+  if (!followsKeys) return { partitioner, isUnread };
+  const isHashUnknown = explaining === undefined;
+  return {
+    partitioner,
+    isUnread,
+    isHashUnknown,
+    keyPartitions: locateKeys(isHashUnknown ? stored : moved, stored),
+  };
 }
 
 async function isCompacted(service: ClusterService, topic: string): Promise<boolean> {
@@ -53,36 +68,30 @@ async function isCompacted(service: ClusterService, topic: string): Promise<bool
   return configs.some(({ name, value }) => name === 'cleanup.policy' && value?.includes('compact'));
 }
 
-/** Returns the keys that are in exactly one partition, if the hash selects another one. */
-function findOtherPartitions(
-  sample: readonly StoredRecord[],
-  partitionCount: number,
-  partitioner: PartitionerName,
+/** Returns the partition of each of `keys` that the sample has in exactly one partition. */
+function locateKeys(
+  keys: readonly KeyPlacement[],
+  sample: readonly KeyPlacement[],
 ): ReadonlyMap<string, number> {
-  // A tombstone may be an earlier deletion that missed its key.
-  const stored = sample.filter(({ value }) => value !== null);
-  const found = new Map<string, number>();
-  for (const { key, partition } of stored) {
-    if (key === null || partitionForKey(key, partitionCount, partitioner) === partition) continue;
-    const isInSeveral = stored.some(
-      (other) => other.partition !== partition && other.key && Buffer.compare(other.key, key) === 0,
-    );
-    if (!isInSeveral) found.set(toKeyName(key), partition);
-  }
-  return found;
+  const located = keys.filter(({ key, partition }) =>
+    sample.every((other) => other.partition === partition || Buffer.compare(other.key, key) !== 0),
+  );
+  return new Map(located.map(({ key, partition }) => [toKeyName(key), partition]));
+}
+
+/** A tombstone may be an earlier deletion that missed its key. librdkafka does not hash an empty key. */
+function isPlaced<Message extends SampledMessage>(message: Message): message is Message & KeyPlacement {
+  return message.value !== null && Boolean(message.key?.length);
 }
 
 /** Returns the partitioner that explains the majority of the keys. The more common one wins a tie. */
 export function inferPartitioner(
-  sample: readonly Pick<StoredRecord, 'key' | 'value' | 'partition'>[],
+  sample: readonly SampledMessage[],
   partitionCount: number,
 ): PartitionerName | undefined {
   const placements = new Map<string, KeyPlacement>();
-  for (const { key, value, partition } of sample) {
-    // A tombstone may be an earlier deletion that missed its key. librdkafka does not hash an empty key.
-    if (value === null || !key?.length) continue;
+  for (const { key, partition } of sample.filter(isPlaced))
     placements.set(`${partition} ${toKeyName(key)}`, { key, partition });
-  }
   const matchCounts = partitionerNames.map(
     (name) =>
       [...placements.values()].filter(

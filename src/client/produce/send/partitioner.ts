@@ -25,6 +25,8 @@ export interface KeyRouting {
   readonly partitioner: PartitionerName;
   /** The keys of a compacted topic that are stored in another partition than their hash, by `toKeyName`. */
   readonly keyPartitions?: ReadonlyMap<string, number> | undefined;
+  /** True if no hash explains the keys of a compacted topic. `keyPartitions` then has every located key. */
+  readonly isHashUnknown?: boolean;
 }
 
 export function toKeyName(key: Uint8Array): string {

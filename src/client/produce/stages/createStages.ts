@@ -4,6 +4,7 @@ import { createOriginalPartitionStage } from './originalPartitionStage.ts';
 import type { PublishStage, StageContext } from './publishStage.ts';
 import { createRetryHeaderStage } from './retryHeaderStage.ts';
 import { createTimestampWarner, withoutTimestamps } from './timestampWarner.ts';
+import { createTombstoneStage } from './tombstoneStage.ts';
 import { TopicComparison } from './topicComparison.ts';
 
 type BatchCheck = (batch: readonly LineMessage[]) => void;
@@ -17,7 +18,7 @@ export function createStages(context: StageContext): readonly PublishStage[] {
   if (context.comparesShape !== false) stages.push(createShapeStage(context));
   stages.push(createTimestampStage(context));
   if (!context.keepsPartition) stages.push(createOriginalPartitionStage(context));
-  return stages;
+  return [...stages, createTombstoneStage(context)];
 }
 
 function createShapeStage(context: StageContext): PublishStage {

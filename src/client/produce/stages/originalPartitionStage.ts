@@ -23,12 +23,10 @@ export function createOriginalPartitionStage(context: StageContext): PublishStag
     const { requiresKey, partitionCount = 1 } = (await loadLimits()) ?? {};
     if (!requiresKey || partitionCount === 1) return batch;
     const routing = await produceOptions.choosePartitioner?.(topic, partitionCount);
-    const moved = batch
-      .filter(isExported)
-      .filter(
-        ({ key, partition }) =>
-          partition < partitionCount && routeKey(key, partitionCount, routing) !== partition,
-      );
+    const moved = batch.filter(isExported).filter(({ key, partition }) => {
+      if (partition >= partitionCount) return false;
+      return routing?.isHashUnknown || routeKey(key, partitionCount, routing) !== partition;
+    });
     const [first] = moved;
     if (first === undefined) return batch;
     try {

@@ -64,8 +64,9 @@ export function referencesIn(text: string): readonly VariableReference[] {
 
 /**
  * Returns true if the reference is sent as plain text when its name is not defined. "Tools for Apache Kafka"
- * sends `{{Name}}` unchanged. Eddy does the same, unless a variable has that name.
+ * sends `{{Name}}` unchanged. Eddy does the same, unless a variable has that name. A name in capitals, such
+ * as `ORDER_ID`, is meant as a variable.
  */
 export function mayBeText({ name }: Pick<VariableReference, 'name'>): boolean {
-  return !/^[a-z]/.test(name);
+  return !/^[a-z]|^[\d_-]*[A-Z][A-Z\d_-]*$/.test(name);
 }

@@ -109,11 +109,10 @@ export function unknownReferenceProblem(reference: VariableReference): KafkaFile
       '"{0}" is not available here. Use it in the key and headers of a block with "-- @messages:", or in the value if that names a file.',
     );
   if (name === 'env') return createError('Write one name after "{0}", such as env.HOME.');
-  return path.length === 0
-    ? createError(
-        'Variable "{0}" is not defined. Add "-- @var {0} = …" above, or set it in .eddy/environments.json.',
-      )
-    : createError('This file has no block "PRODUCER {0}". Check the name.');
+  if (path.length > 0) return createError('This file has no block "PRODUCER {0}". Check the name.');
+  const template =
+    'Variable "{0}" is not defined. Add "-- @var {0} = …" above, or set it in .eddy/environments.json. To publish it as text, write {1}.';
+  return createProblem('variable', 'error', reference, template, name, `{{'{{${name}}}'}}`);
 }
 
 function bindText(text: string, scope: VariableScope, quoting: Quoting): ValueOrProblem<Template> {

@@ -62,7 +62,7 @@ export function findObjectTable(
 ): CsvTable | undefined {
   const found = findCsvTable(text, options) ?? findSingleColumn(text, options);
   if (found === undefined) return undefined;
-  const table = toDataTable(found);
+  const table = toDataTable(found, options.padsRows);
   const { line } = table.header;
   // A repeated name is reported later, because the line can be data.
   const [next] = readRows(table, []);

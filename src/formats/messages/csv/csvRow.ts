@@ -5,6 +5,8 @@
 
 import type { Zone } from '../../../base/time/timeZone.ts';
 import { decodeLosslessText } from '../bytes.ts';
+import { toolNames } from '../input/inputFormat.ts';
+import { replacedBytes } from '../input/tools/fieldConverters.ts';
 import { isJson } from '../json/jsonDocument.ts';
 import { jsonChecksum } from '../jsonLines/jsonChecksum.ts';
 import {
@@ -22,7 +24,7 @@ import {
   readTextFields,
   type TextFields,
 } from '../jsonLines/readJsonLine.ts';
-import { FileSyntaxError } from '../lineError.ts';
+import { FileSyntaxError, LineError } from '../lineError.ts';
 import type { RecordHeader, StoredRecord } from '../message.ts';
 import type { LargeText } from '../textWindow.ts';
 import {
@@ -159,6 +161,7 @@ export interface CsvMessage {
 export function* readCsvMessages(table: CsvTable, zone?: Zone): Generator<CsvMessage> {
   const names = table.names.map((name) => name.toLowerCase());
   const trims = isPadded(table);
+  const isFromKafbat = table.names.join() === kafbatHeader;
   const column = (name: string): ((cells: readonly CsvCell[]) => CsvCell) => {
     const index = names.indexOf(name);
     return (cells) => {
@@ -188,6 +191,7 @@ export function* readCsvMessages(table: CsvTable, zone?: Zone): Generator<CsvMes
       exactValue: exactValue(cells),
       headers: headers(cells).text,
     };
+    if (isFromKafbat) checkKafbatRow(row);
     const isText =
       row.exactKey.text === '' &&
       row.exactValue.text === '' &&
@@ -202,6 +206,17 @@ interface MessageRow
     Readonly<Record<'key' | 'value' | 'exactKey' | 'exactValue', CsvCell>> {
   readonly line: number;
   readonly headers: string;
+}
+
+const kafbatHeader = 'Value,Offset,Key,Partition,Headers,Timestamp';
+
+function checkKafbatRow({ line, key, value }: MessageRow): void {
+  if ([key, value].some(({ text }) => text.includes('\uFFFD')))
+    throw new LineError(line, replacedBytes, toolNames.kafbat);
+  if ([key, value].every(({ text, isQuoted }) => text !== '' || !isQuoted)) return;
+  const template =
+    'In CSV, {0} writes "" for null and for an empty key or value. Publish its JSON export instead.';
+  throw new LineError(line, template, toolNames.kafbat);
 }
 
 /** Ignores quotes, because a spreadsheet may have added them. Other text, such as a date, stays a string. */

@@ -11,8 +11,8 @@ export interface CsvTable {
   readonly names: readonly string[];
   /** True if there is text above the header. */
   readonly hasTitle: boolean;
-  /** True if a row can omit its empty last cells. A missing value of a message would be a tombstone. */
-  readonly allowsShortRows?: boolean;
+  /** Undefined for messages, which are never padded, because a missing value would be a tombstone. */
+  readonly padsRows?: boolean;
   /** True if nothing states or shows the separator, because the header has one cell. */
   readonly lacksSeparator?: boolean;
   /** Parses the rows from the start of the text, without checking them. */
@@ -23,6 +23,8 @@ export interface TableOptions {
   readonly fileName?: string | undefined;
   /** The user's separator, which takes precedence over a `sep=` line. */
   readonly separator?: string | undefined;
+  /** If true, a short row of data gets empty last cells. */
+  readonly padsRows?: boolean | undefined;
 }
 
 export const separatorLine = /^"?sep=([^\r\n])"?[,;\t]*(?:\r?\n|$)/i;
@@ -83,9 +85,6 @@ export function* readRows(table: CsvTable, usedNames = table.names): Generator<C
   const duplicate = usedNames.find((name, column) => name !== '' && lastColumns.get(name) !== column);
   if (duplicate !== undefined)
     throw new FileSyntaxError(header.line, 'Two columns are named "{0}". Rename one of them.', duplicate);
-  let followsEmptyRow = false;
-  /** A line without a separator can be a footnote, unless a complete row follows it. */
-  let possibleNote: CsvRow | undefined;
   for (const row of table.parse()) {
     const { line, cells } = row;
     if (line <= header.line) continue;
@@ -94,22 +93,13 @@ export function* readRows(table: CsvTable, usedNames = table.names): Generator<C
     if (names.length === 1 && (cellCount > 1 || (table.lacksSeparator && hasOtherSeparator(row))))
       throw singleColumnError(line, header.line);
     if (cellCount <= names.length && cells.length >= names.length) {
-      if (cellCount > 0) possibleNote = undefined;
       // A quoted cell is an explicit empty string.
       if (cellCount > 0 || cells.some(({ isQuoted }) => isQuoted)) yield row;
     } else if (cellCount > 0) {
-      if (cellCount > names.length || !table.allowsShortRows) {
-        const template = 'Cells in this row: {0}, in the header line: {1}. Check the separators and quotes.';
-        throw new FileSyntaxError(line, template, cells.length, names.length);
-      }
-      // A title can also be the header of a single column.
-      if (followsEmptyRow || (cells.length === 1 && table.hasTitle)) throw possibleNoteError(row, table);
-      if (cells.length === 1) possibleNote ??= row;
+      if (cellCount > names.length || !table.padsRows) throw cellCountError(row, table);
       yield { ...row, cells: names.map((_name, column) => cells[column] ?? emptyCell) };
     }
-    followsEmptyRow = cellCount === 0;
   }
-  if (possibleNote !== undefined) throw possibleNoteError(possibleNote, table);
 }
 
 /** Gives a name such as `column1` to each column that has data and no name, so that the data is not lost. */
@@ -129,14 +119,14 @@ export function nameColumns(table: CsvTable): CsvTable {
 }
 
 /**
- * In a table of data, the last columns need no name, and a row can omit its empty last cells.
+ * In a table of data, the last columns need no name.
  * @throws {FileSyntaxError} if its title can be another table
  */
-export function toDataTable(table: CsvTable): CsvTable {
+export function toDataTable(table: CsvTable, padsRows = false): CsvTable {
   checkTitle(table);
   // A single name with separators after it can be a title.
   const names = table.names.length > 1 ? table.header.cells.map(({ text }) => text.trim()) : table.names;
-  return nameColumns({ ...table, names, allowsShortRows: true });
+  return nameColumns({ ...table, names, padsRows });
 }
 
 /** Spaces around the column names indicate that the cells are padded too. */
@@ -244,10 +234,13 @@ function hasDistinctTitle({ header, parse }: CsvTable): boolean {
   return above !== undefined && (isEmpty(above) || above.cells.length === header.cells.length);
 }
 
-function possibleNoteError({ line, cells }: CsvRow, { names }: CsvTable): FileSyntaxError {
-  const template =
-    'Cells in this row: {0}, in the header line: {1}. If it is a note, remove it. Otherwise, add the missing separators.';
-  return new FileSyntaxError(line, template, cells.length, names.length);
+/** The missing cell of a short row can be in the middle, or the file can be cut off. */
+function cellCountError({ line, cells }: CsvRow, { names, padsRows }: CsvTable): FileSyntaxError {
+  const template = 'Cells in this row: {0}, in the header line: {1}. Check the separators and quotes.';
+  const error = new FileSyntaxError(line, template, cells.length, names.length);
+  if (cells.length > names.length || padsRows === undefined) return error;
+  const goal = 'If only empty last cells are missing, {0}.';
+  return error.withRemedies('ambiguousInput', { option: 'pad-rows', goal });
 }
 
 function hasOtherSeparator({ cells }: CsvRow): boolean {

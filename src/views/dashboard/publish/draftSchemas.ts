@@ -25,7 +25,7 @@ import type { TemplateFunctions } from '../../../formats/kafkaFile/template.ts';
 import type { OptionName } from '../../../formats/messages/remedy.ts';
 import { formatNameByKind } from '../../../formats/schema/origin.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
-import { acceptUnquotedKey, withEncoders } from '../../../services/run/planEncoders.ts';
+import { acceptUnquotedKey, checkSchemaId, withEncoders } from '../../../services/run/planEncoders.ts';
 import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
 import { type CompletionSources, completeValue } from './completeValue.ts';
 import type { SchemaStatus } from './publishProtocol.ts';
@@ -90,7 +90,8 @@ export class DraftSchemas {
       topic: plan.topic.text,
       onWarning,
     });
-    const load = (request: EncoderRequest) => this.#deps.load(request, registry);
+    const load = async (request: EncoderRequest) =>
+      await checkSchemaId(await this.#deps.load(request, registry), request.side, encoders);
     const loaded = await withEncoders(plan, load, (_, side) => encoders.choose(side));
     if ('failure' in loaded || Object.keys(loaded.plan.encoders ?? {}).length > 0) void this.recheck();
     return 'plan' in loaded ? { ...loaded, warnings } : loaded;
@@ -220,7 +221,9 @@ function describeChoice(chosen: PayloadEncoder | undefined): Pick<SchemaStatus, 
     const hasRemedy = (...options: readonly OptionName[]): boolean =>
       conflict.remedies.some(({ option }) => options.includes(option));
     const offersText = hasRemedy('key-format', 'value-format');
-    return { conflict: { offersText, offersSchema: hasRemedy('key-schema', 'value-schema') } };
+    return {
+      conflict: { offersText, offersSchema: hasRemedy('key-schema', 'value-schema', 'no-schema-id') },
+    };
   }
   if (format.name === 'schema') return { topicFormat: formatNameByKind[format.kind] };
   return { topicFormat: format.name === 'string' ? `string(${format.encoding})` : format.name };

@@ -30,6 +30,7 @@ export interface FileOptions extends MessageOverrides {
   readonly encoding?: TextEncoding | undefined;
   /** The separator of a table's cells. If undefined, it is detected. */
   readonly separator?: string | undefined;
+  readonly padsRows?: boolean;
   readonly usesCurrentTime?: boolean;
   /** `SchemaTarget` describes the values. */
   readonly mapsSchemaIds?: boolean | undefined;
@@ -95,6 +96,10 @@ export function appendFileRemedies(
       return l10n.t('select "{0}"', path.join(' > '));
     },
   });
+  const toFrame = (frame: string): OptionWording => ({
+    name: 'frame',
+    describeUse: () => l10n.t('give the topic a schema file and "frame": "{0}" in .eddy/schemas.json', frame),
+  });
   const describeFormat = (name?: string): string | undefined => {
     const format = inputFormats.find((candidate) => candidate === name);
     return format && describeInputFormat(format, l10n);
@@ -104,28 +109,15 @@ export function appendFileRemedies(
     format: toRow(l10n.t('File format'), describeFormat),
     encoding: toRow(l10n.t('Text encoding')),
     separator: toRow(l10n.t('Column separator'), () => undefined),
+    'pad-rows': toRow(l10n.t('Short rows')),
     'key-separator': toRow(l10n.t('Key separator')),
     'parse-headers': toRow(l10n.t('Headers in lines')),
     'null-marker': toRow(l10n.t('Null marker')),
-    'key-format': undefined,
-    'key-schema': undefined,
-    'key-message': undefined,
-    'value-format': undefined,
-    'value-schema': undefined,
-    'value-message': undefined,
-    'header-format': undefined,
-    'schema-registry': undefined,
-    register: undefined,
-    'no-schema-id': undefined,
+    'schema-id': toFrame('confluent'),
+    'no-schema-id': toFrame('none'),
     'map-schema-ids': toRow(l10n.t('Schema IDs'), () => describeMapping(true, l10n)),
     'no-map-schema-ids': toRow(l10n.t('Schema IDs'), () => describeMapping(false, l10n)),
-    partitioner: undefined,
-    'keep-partition': undefined,
-    compression: undefined,
-    where: undefined,
-    key: undefined,
-    headers: undefined,
-    'allow-mismatch': undefined,
+    partition: toRow(l10n.t('Partition')),
   };
   return appendRemedies(text, remedies, options, l10n);
 }
@@ -154,6 +146,12 @@ function listRows(context: FileOptionsContext): readonly OptionRow[] {
       isValid: (text) => parseSeparator(text) !== undefined,
       toChanges: (text = '') => ({ separator: parseSeparator(text) }),
     }),
+    {
+      label: l10n.t('Short rows'),
+      current: options.padsRows ? l10n.t('last cells are empty') : undefined,
+      detail: l10n.t('Switch on if the rows of a table omit their empty last cells.'),
+      edit: async () => ({ padsRows: !options.padsRows }),
+    },
     ...listKeyOptions(options, l10n).map((option) => toTextRow(host, option)),
     ...listHeaderOptions(options, l10n).map((option) => toTextRow(host, option)),
     toTextRow(host, {

@@ -89,7 +89,7 @@ async function previewAndPublish(
   const { host, topic } = target;
   const { l10n } = host;
   const { options, encoders } = settings;
-  const { format, encoding, separator, usesCurrentTime, mapsSchemaIds, ...overrides } = options;
+  const { format, encoding, separator, padsRows, usesCurrentTime, mapsSchemaIds, ...overrides } = options;
   const findRowTypes = createRowTypeFinder(
     topic,
     () => createEncoderContext(target, target.registry),
@@ -103,7 +103,8 @@ async function previewAndPublish(
     loadStated: createStatedLoader(target, encoders),
   };
   const reading = { fileName: file.name, format, overrides, encoders, schemaTarget, findRowTypes, l10n };
-  const content = new MessageFile(file, { ...reading, encoding, separator, zone: l10n.getLocalZone() });
+  const decoding = { encoding, separator, padsRows, zone: l10n.getLocalZone() };
+  const content = new MessageFile(file, { ...reading, ...decoding });
   let choice: FileChoice | undefined;
   try {
     choice = await confirmAndSend(target, file.name, content, settings, approval);

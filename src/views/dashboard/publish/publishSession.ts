@@ -12,6 +12,7 @@ import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSess
 import { DraftAdvisor, hasTemplates, type PlannedDraft } from './draftAdvisor.ts';
 import { DraftInspector } from './draftInspector.ts';
 import { DraftSchemas } from './draftSchemas.ts';
+import { appendFileRemedies } from './fileOptions.ts';
 import { FormSchedule } from './formSchedule.ts';
 import { FormTestMessages } from './formTestMessages.ts';
 import { withIsrShortage } from './isrShortage.ts';
@@ -260,7 +261,9 @@ export class PublishSession implements ViewSession {
     const loaded = await loading.finally(() => this.#abortControllers.delete(id));
     if (controller.signal.aborted) return undefined;
     if ('plan' in loaded) return { ...prepared, ...loaded };
-    const message = this.#deps.formSchemas.l10n.t('No message was published. {0}', loaded.failure.message);
+    const { l10n } = this.#deps.formSchemas;
+    const reason = appendFileRemedies(loaded.failure.message, loaded.failure.remedies, l10n);
+    const message = l10n.t('No message was published. {0}', reason);
     this.#postProblems(id, [{ field: null, message }]);
     return undefined;
   }

@@ -94,7 +94,7 @@ async function decodeSource(host: HostDialogs, source: TextSource): Promise<Text
   let encoding = source.last?.encoding;
   if (encoding === undefined) {
     const { lineCount = 0, bytes: line = bytes } = findInvalidLine(bytes) ?? {};
-    const error = TextEncodingError.at(lineCount + 1, line, undefined);
+    const error = TextEncodingError.at(lineCount + 1, line, undefined, bytes);
     const choice = await pickEncoding(host, undefined, error.listReadings(host.l10n.language));
     if (choice === undefined) return undefined;
     if (choice.encoding === undefined) throw error;

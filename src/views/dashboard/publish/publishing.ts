@@ -21,6 +21,7 @@ import { LineError } from '../../../formats/messages/lineError.ts';
 import type { RecordToSend } from '../../../formats/messages/message.ts';
 import type { Draft, PublishResult } from '../dashboardProtocol.ts';
 import { describeSendError } from './describeSendError.ts';
+import { appendFileRemedies } from './fileOptions.ts';
 import { findOriginalPartition } from './findOriginalPartition.ts';
 import { maxKeyLength } from './sendRecorder.ts';
 
@@ -94,7 +95,7 @@ export async function publish(service: ClusterService, options: PublishOptions):
   if (failure !== undefined) {
     error = describeSendError(failure.error);
   } else if (lineError !== undefined) {
-    const message = lineError.localize(l10n);
+    const message = appendFileRemedies(lineError.localize(l10n), lineError.remedies, l10n);
     if (sent.count === 0) return { problem: message };
     // Templates generate random data, so a later copy can violate the schema even though many copies were
     // already published.

@@ -5,6 +5,7 @@ import type { Localizer } from '../../../base/localizer.ts';
 import type { SchemaTarget } from '../../../client/produce/encoding/exportedSchemas.ts';
 import { loadStatedEncoder } from '../../../client/produce/encoding/loadStatedEncoder.ts';
 import type { PayloadEncoder, PayloadEncoders } from '../../../client/produce/encoding/payloadEncoders.ts';
+import { TopicEncoders } from '../../../client/produce/encoding/topicEncoders.ts';
 import { planPublishing } from '../../../client/produce/planPublishing.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 import type { FileTarget } from './checkFile.ts';
@@ -26,7 +27,9 @@ export function createStatedLoader(
   if (encoders === noEncoders) return undefined;
   return async (stated) => {
     const context = await createEncoderContext(target, target.registry);
-    return await loadStatedEncoder(stated, encoders.get(stated.side), { ...context, topic: target.topic });
+    const { service, topic, evidence } = target;
+    const encoded = { ...context, service, topic, evidence };
+    return await loadStatedEncoder(stated, new TopicEncoders(encoded), encoded);
   };
 }
 

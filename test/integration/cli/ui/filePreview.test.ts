@@ -174,6 +174,11 @@ describe('the file preview', () => {
     assert.equal(String(sent[0]?.value), '홍길동');
   });
 
+  it('pads short rows on request', async () => {
+    const { sent } = await publish('a.csv', 'a,b\nx\ny,z\n', 'Short rows', 'Publish');
+    assert.equal(sent.length, 2);
+  });
+
   it('splits a table at the selected separator', async () => {
     const { sent } = await publish('a.csv', 'a^b\nx^1\n', 'Options…', 'Column separator', '^', 'Publish');
     assert.equal(String(sent[0]?.value), '{"a":"x","b":1}');

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { englishLocalizer as l10n } from '../../../../src/base/localizer.ts';
 import { loadStatedEncoder } from '../../../../src/client/produce/encoding/loadStatedEncoder.ts';
+import { TopicEncoders } from '../../../../src/client/produce/encoding/topicEncoders.ts';
 import { loadEncoder } from '../../../../src/client/schemas/encoder.ts';
 import type { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
 import { SchemaCache, type SchemaLookup } from '../../../../src/client/schemas/schemaCache.ts';
@@ -102,7 +103,7 @@ describe('the search for the type of an Any', () => {
     mock.schemas.push(stored('payments-value', 2, paid));
     const stated = { side: 'value', format: 'protobuf', schema: 'events/envelope.proto' } as const;
     const target = { topic: 'events', registry, choices: noChoices, folder: root, root, l10n };
-    const { schema } = await loadStatedEncoder(stated, undefined, target, true);
+    const { schema } = await loadStatedEncoder(stated, new TopicEncoders(target, false), target, true);
     const result = schema?.encode(paidJson);
     assert.ok(result !== undefined && result.problems === undefined);
     assert.deepEqual(Buffer.from(result.bytes), paidBytes);

@@ -67,7 +67,8 @@ const table: Record<SampleName, readonly [string, string, string, string]> = {
   fourJson: ['unusedSubject', 'typed', 'typed', 'typed'],
   fiveJson: ['warning', 'typed', 'typed', 'typed'],
   fiveText: ['warning/unusedSubject', 'typed', 'typed', 'typed'],
-  fiveBinary: ['unusedSubject', 'typed', 'typed', 'typed'],
+  // `findUnexpectedId` then rejects the subject's ID.
+  fiveBinary: ['subject', 'typed', 'typed', 'typed'],
 };
 const columns = ['found', 'absent', 'noRegistry', 'failed'];
 /** Eddy's own messages refine the subject only if they use it. */
@@ -99,7 +100,14 @@ function summarize({ schema, conflict, warning }: SchemaDecision): string {
 }
 
 function choose(side: RecordSide, subject: SubjectEvidence, changes: object): SchemaDecision {
-  const evidence = { applications: [], own: [], isEmpty: false, readFailure: undefined, ...changes };
+  const evidence = {
+    applications: [],
+    own: [],
+    isEmpty: false,
+    readFailure: undefined,
+    isDenied: false,
+    ...changes,
+  };
   return chooseSchema({ topic: 'payments', side, subject, ...evidence }, englishLocalizer);
 }
 

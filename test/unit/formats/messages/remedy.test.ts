@@ -8,7 +8,7 @@ import { appendFileRemedies } from '../../../../src/views/dashboard/publish/file
 
 describe('the remedies of an error', () => {
   const remedies: readonly Remedy[] = [
-    { option: 'no-schema-id' },
+    { option: 'register', value: 'a a.avsc' },
     { option: 'value-format', value: 'string', goal: 'To send it unchanged, {0}.' },
     { option: 'format', value: 'csv', goal: 'To send it unchanged, {0}.' },
   ];
@@ -16,7 +16,7 @@ describe('the remedies of an error', () => {
   it('name only the options that the front end has, in its own syntax', () => {
     assert.equal(
       appendFlags('No.', remedies),
-      'No. Add --no-schema-id. To send it unchanged, add --value-format string, or add --format csv.',
+      'No. Run "eddy schema register a a.avsc". To send it unchanged, add --value-format string, or add --format csv.',
     );
     assert.equal(appendArguments('No.', remedies), 'No. To send it unchanged, set valueFormat to string.');
     assert.equal(

@@ -15,6 +15,7 @@ describe('run blockers', () => {
     [`${consumer}-- @expect: offset + 1`, 3, /true or false/],
     [`${consumer}-- @expect:`, 3, /Write a condition/],
     [`${consumer}-- @expect: key == "{{missing}}"`, 3, /not defined/],
+    [`${producer}{"id":"{{ORDER_2}}"}`, 3, /not defined.*write \{\{'\{\{ORDER_2\}\}'\}\}/],
     [`${consumer}-- @expect-count: many`, 3, /valid count/],
     [`${consumer}-- @expect-none: true`, 3, /takes no value/],
     [`${consumer}-- @expect-none\n-- @expect-count: 1`, 4, /second count/],

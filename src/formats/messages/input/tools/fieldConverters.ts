@@ -13,11 +13,16 @@ import { isBase64 } from '../../jsonLines/jsonLine.ts';
 export interface FieldReporter {
   note(template: string): void;
   reject(template: string): never;
+  /** Rejects the message, unless the user has selected the tool's format. */
+  doubt(template: string): void;
   /** Reports that the field contains decoded data instead of the original bytes. */
   markDecoded(): void;
 }
 
 export type FieldConverter = (json: string, reporter: FieldReporter) => string;
+
+export const replacedBytes =
+  '{0} has replaced binary data with U+FFFD, so the original bytes are lost. Export with Eddy or kcat.';
 
 export function rejectMissingData(_json: string, reporter: FieldReporter): never {
   return reporter.reject(
@@ -73,21 +78,17 @@ export function readKafKey(json: string, reporter: FieldReporter): string {
 /** kaf embeds JSON, so null is the text "null". */
 export function readKafValue(json: string, reporter: FieldReporter): string {
   if (json === '""')
-    reporter.note(
-      '{0} exports a tombstone as an empty value. Empty values are sent, first in line {1}. To keep tombstones, export with Eddy or kcat.',
-    );
+    reporter.reject('{0} exports a tombstone and an empty value alike. Export with Eddy or kcat.');
   return json === 'null' ? '"null"' : keepJson(json);
 }
 
 /** kafkactl switches to base64 for invalid UTF-8 without a marker. Many words are also valid base64. */
-export function noteBase64(json: string, reporter: FieldReporter): string {
+export function checkBase64(json: string, reporter: FieldReporter): string {
   const parsed: unknown = JSON.parse(json);
   for (const text of isObject(parsed) ? Object.values(parsed) : [parsed]) {
     const bytes = typeof text === 'string' && /^AA|^\/|[+=]/.test(text) ? decodeBase64(text) : undefined;
     if (bytes !== undefined && !isUtf8(bytes))
-      reporter.note(
-        '{0} may have written binary data as base64, first in line {1}. It is sent as text. To send the bytes, write {"base64":"…"}.',
-      );
+      reporter.doubt('{0} may have written binary data as base64. To send the bytes, write {"base64":"…"}.');
   }
   return json;
 }

@@ -7,12 +7,15 @@ import { RawJson } from '../../json/rawJson.ts';
 import { base64Json } from '../../jsonLines/jsonLine.ts';
 import { type MessageParseResult, readJsonLine } from '../../jsonLines/readJsonLine.ts';
 import { LineError } from '../../lineError.ts';
+import type { Remedy } from '../../remedy.ts';
 import { type ToolFormat, toolNames } from '../inputFormat.ts';
-import type { FieldReporter } from './fieldConverters.ts';
+import { type FieldReporter, replacedBytes } from './fieldConverters.ts';
 import { findToolField, hasSignature, viewerFields } from './toolLayouts.ts';
 
 export interface ToolReadOptions {
   readonly tool: ToolFormat;
+  /** True if the user has selected the tool's format. */
+  readonly isStated: boolean;
   readonly line: number;
   /** The zone of a timestamp that has none. */
   readonly zone?: Zone | undefined;
@@ -25,7 +28,7 @@ const decodedByViewer = /"(key|value)_metadata"\s*:\s*\{[^{}]*"(?:AVRO|PROTOBUF|
 
 /** @throws {LineError} if the item does not contain the data of a message */
 export function readToolMessage(bytes: Buffer, options: ToolReadOptions): MessageParseResult {
-  const { tool, line, onNote } = options;
+  const { tool, line } = options;
   const item = RawJson.scan(tool === 'kcat' ? wrapBinaryStrings(bytes) : bytes);
   if (item === undefined) return readJsonLine(bytes);
   const members = new Map<string, string>();
@@ -61,19 +64,23 @@ export function readToolMessage(bytes: Buffer, options: ToolReadOptions): Messag
   if (!members.has('value')) members.set('value', 'null');
   const converted = `{${[...members].map(([name, json]) => `"${name}":${json}`).join(',')}}`;
   if (tool !== 'kcat' && /\uFFFD|\\ufffd/i.test(converted))
-    onNote(
-      '{0} seems to have replaced binary data with U+FFFD, first in line {1}. The original bytes are lost.',
-    );
+    throw new LineError(line, replacedBytes, toolNames[tool]);
   const parsed = readJsonLine(Buffer.from(converted), 0, undefined, options.zone);
   return 'parseError' in parsed ? parsed : { ...parsed, unknownFields };
 }
 
 function createReporter(markDecoded: () => void, options: ToolReadOptions): FieldReporter {
+  const { tool, line, isStated, onNote } = options;
+  const asText: Remedy = { option: 'format', value: tool, goal: 'If it is text, {0}.' };
   return {
-    note: options.onNote,
+    note: onNote,
     markDecoded,
-    reject: (template) => {
-      throw new LineError(options.line, template, toolNames[options.tool]);
+    reject(template) {
+      throw new LineError(line, template, toolNames[tool]);
+    },
+    doubt(template) {
+      if (!isStated)
+        throw new LineError(line, template, toolNames[tool]).withRemedies('ambiguousInput', asText);
     },
   };
 }

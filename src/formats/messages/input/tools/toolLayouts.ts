@@ -109,9 +109,9 @@ export const toolLayouts: Readonly<Record<ToolFormat, ToolLayout>> = {
     fields: {
       Partition: { type: integer, target: 'partition' },
       Offset: { type: integer },
-      Headers: { type: object, target: 'headers', convert: convert.noteBase64, isOptional },
-      Key: { type: text, target: 'key', convert: convert.noteBase64, isOptional },
-      Value: { type: textOrNull, target: 'value', convert: convert.noteBase64 },
+      Headers: { type: object, target: 'headers', convert: convert.checkBase64, isOptional },
+      Key: { type: text, target: 'key', convert: convert.checkBase64, isOptional },
+      Value: { type: textOrNull, target: 'value', convert: convert.checkBase64 },
       Timestamp: { type: date, target: 'timestamp', convert: convert.readGoTime, isOptional },
       keySchema: { type: text, schemaOf: 'key', isOptional },
       keySchemaId: { type: integer, isOptional },

@@ -80,9 +80,9 @@ describe('the type of an exported message', () => {
     assert.equal(await encode(payment, { 't-value': `[${refund},"Payment"]` }), '0000000001020e');
   });
 
-  it('warns if the export does not name its Protobuf message', async () => {
+  it('stops if the export does not name its Protobuf message', async () => {
     const unnamed = exportLine('000000000102020807', '{"id":7}', undefined);
-    assert.match(await encode(unnamed, { 't-value': proto }), /no type name, .* as Created/);
+    assert.match(await encode(unnamed, { 't-value': proto }), /^1 .*no type name.*--value-message/);
     assert.equal(
       await encode(unnamed, { 't-value': proto }, { 'value-message': 'Cancelled' }),
       '000000000102020807',

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { brokerError } from '../../../../../src/client/errors.ts';
 import { EncodingError, encodeTexts } from '../../../../../src/client/produce/encoding/payloadEncoders.ts';
 import { type PublishChoices, planPublishing } from '../../../../../src/client/produce/planPublishing.ts';
@@ -102,10 +103,43 @@ describe('the schema of new JSON', () => {
     assert.match(await publish('orders', failingRegistry, { root: withEntry('order.avsc') }), /Denied/);
   });
 
-  it('does not wait for a silent registry if the applications send text', async () => {
-    const registry = { ...listedRegistry, version: () => new Promise<undefined>(() => {}) };
-    const recent = fromHex(plain, plain, plain, plain, plain);
-    assert.equal(await publish('orders', registry, { recent }), plain);
+  it('gets no ID if the applications send binary data without one, unless that is intended', async () => {
+    const root = createProject({ 'order.avsc': orderSchema });
+    const state = { recent: fromHex('04', '06', '000000006302'), root };
+    const stop = /recent values of orders are binary.* add --no-schema-id .* add --schema-id\./;
+    const file = { 'value-schema': 'order.avsc' };
+    assert.match(await publish('orders', listedRegistry, state), stop);
+    assert.match(await publish('orders', listedRegistry, { ...state, root: withEntry('order.avsc') }), stop);
+    for (const options of [file, { 'value-schema': 'orders-value' }, { 'value-format': 'avro' }])
+      await assert.rejects(publish('orders', listedRegistry, { ...state, options }), stop);
+    const plan = await planPublishing(await createTarget('orders', listedRegistry, state), {});
+    assert.match((await readInput(`{"value":${line},"value-format":"avro"}`, plan)).error, stop);
+    assert.equal(
+      await publish('orders', listedRegistry, { ...state, options: { ...file, 'no-schema-id': true } }),
+      '02',
+    );
+    for (const change of [
+      { options: { 'schema-id': true } },
+      { root: withEntry({ file: 'order.avsc', frame: 'confluent' }) },
+      { options: file, isOwn: true },
+      { options: file, recent: fromHex('04', '06', order) },
+      { options: file, recent: fromHex('04', plain) },
+    ])
+      assert.equal(await publish('orders', listedRegistry, { ...state, ...change }), order);
+  });
+
+  it('keeps the schema ID of the recent keys after a soft delete of its version', async () => {
+    const registry: RegistryService = {
+      ...listedRegistry,
+      version: async (subject, version, withDeleted) =>
+        version === 'latest' || withDeleted
+          ? await listedRegistry.version(subject.replace('-key', '-value'), version)
+          : undefined,
+    };
+    const key = Buffer.from('000000000602', 'hex');
+    const encoders = await planEncoders({}, 'orders', registry, { recent: fromHex(order), key });
+    const { messages } = await readInput(`{"key":${line},"value":null}`, { encoders });
+    assert.deepEqual(Buffer.from(messages[0]?.key ?? []), key);
   });
 
   it('keeps the schema ID of the recent keys, although the subject has a newer version', async () => {
@@ -213,7 +247,28 @@ describe('the schema of new JSON', () => {
   });
 });
 
+describe('a slow registry', () => {
+  it('is awaited, although the applications send text', async () => {
+    const registry = withRules({ domainRules: [{ name: 'mask', type: 'ENCRYPT' }] });
+    // The test is only of use if the response takes real time.
+    const version: RegistryService['version'] = (...args) => sleep(600).then(() => registry.version(...args));
+    const recent = fromHex(plain, plain, plain, plain, plain);
+    assert.match(await publish('orders', { ...registry, version }, { recent }), /the rule "mask"/);
+  });
+});
+
 describe('a login without the Read permission', () => {
+  it('gets a warning that the schema was not checked, with or without a subject', async () => {
+    for (const topic of ['orders', 'other']) {
+      const warnings: string[] = [];
+      const onWarning = (text: string) => warnings.push(text);
+      const target = await createTarget(topic, listedRegistry, { recent: fromHex(plain), onWarning });
+      target.service.read = () => Promise.reject(brokerError(errorCodes.TOPIC_AUTHORIZATION_FAILED));
+      await planPublishing(target, {});
+      assert.match(warnings.join(), /recent messages.* could not be read/);
+    }
+  });
+
   it('follows the subject, and does not repeat the read', async () => {
     const target = await createTarget('orders', listedRegistry, { recent: fromHex(plain) });
     let readCount = 0;

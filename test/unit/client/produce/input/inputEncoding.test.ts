@@ -15,12 +15,12 @@ async function read(...args: Parameters<typeof readInput>) {
 }
 
 async function listReadings(
-  bytes: Buffer,
+  bytes: Buffer | readonly Buffer[],
   fileName: string | undefined,
   language: string,
 ): Promise<readonly string[]> {
   const options = { fileName, encoders: undefined, l10n, onWarning() {} };
-  const error = await Readable.from(readMessageBatches(Readable.from([bytes]), options))
+  const error = await Readable.from(readMessageBatches(Readable.from([bytes].flat()), options))
     .toArray()
     .catch((caught: unknown) => caught);
   assert.ok(error instanceof TextEncodingError);
@@ -73,53 +73,47 @@ describe('a message file in a legacy encoding', () => {
       }
   });
 
-  it('offers UTF-16 for lines that do not start with two ASCII characters', async () => {
-    for (const start of ['\r', '\t', 'a\n', 'Öl ', '의자 ', '中文', 'да '])
-      for (const lineEnd of ['\n', '\r\n', '\r'])
-        for (const encoding of ['utf16le', 'utf16be'])
-          for (const fileName of ['a.txt', 'a.dat']) {
-            const text = `${start}12${lineEnd}${start}34${lineEnd}`;
-            const readings = await listReadings(iconv.encode(text, encoding), fileName, 'en');
-            const expected = `${encoding} ${text.trim().split(/\s/)[0]}`;
-            assert.ok(
-              readings.some((reading) => reading.startsWith(expected)),
-              JSON.stringify([text, encoding, fileName]),
-            );
-          }
-  });
-
-  it('offers UTF-16 for a text file that has the byte of a line feed in its first character', async () => {
-    const readings = await listReadings(iconv.encode('上海 12\n北京 34\n', 'utf16be'), 'a.txt', 'en');
-    assert.ok(readings.includes('utf16be 上海 12 北京 34'), readings.join());
-  });
-
-  it('offers UTF-16 if the first zero byte follows the first line', async () => {
-    for (const first of ['서울', 'あい'])
-      for (const rest of ['', 'Oslo\n', '부산\n']) {
-        const bytes = Buffer.from(`${first}\n${rest}`, 'utf16le');
-        const chunks = [...bytes].map((byte) => Buffer.of(byte));
-        const [reading] = await listReadings(bytes, undefined, 'en');
-        assert.equal(reading, `utf16le ${first}`);
-        assert.deepEqual(await read(chunks), await read(bytes));
-        assert.notEqual((await read(bytes, { fileName: 'a.dat' })).error, '');
-      }
-  });
-
-  it('sends no line of a file in UTF-16, whatever its name', async () => {
-    for (const text of ['서울\nOslo\n', '海上\nOslo\n']) {
-      const { values, error } = await read(Buffer.from(text, 'utf16le'), { fileName: 'a.dat' });
-      assert.deepEqual(values, []);
-      assert.match(error, /^1 This /);
+  it('shows later words in which the encodings differ, also from another block of a file', async () => {
+    for (const [fileName, header] of [
+      ['data.csv', 'id,city'],
+      ['messages.csv', 'key,value'],
+    ]) {
+      const chunks = [`${header}\n1,Góra\n`, '2,Nysa\n3,Bóbr\n', '4,Słupsk\n'];
+      const readings = await listReadings(
+        chunks.map((text) => iconv.encode(text, 'cp1250')),
+        fileName,
+        'en',
+      );
+      assert.ok(readings.includes('windows1250 1,Góra … Słupsk'), readings.join());
+      assert.ok(readings.includes('windows1252 1,Góra … S³upsk'), readings.join());
     }
   });
 
-  it('rejects a text file in UTF-16 whose only ASCII character is its line feed', async () => {
-    for (const text of ['서울', 'あい', 'Москва', '北京'])
-      for (const encoding of ['utf16le', 'utf16be'])
-        for (const fileName of ['a.txt', 'a.log']) {
-          const readings = await listReadings(iconv.encode(`${text}\n`, encoding), fileName, 'en');
-          assert.ok(readings.includes(`${encoding} ${text}`), readings.join());
-        }
+  it('offers equal readings once, and none in which a later line is invalid', async () => {
+    const readings = await listReadings(
+      Buffer.from('id,city\n1,K\xf6ln\n2,Z\xfc\n', 'latin1'),
+      'a.csv',
+      'en',
+    );
+    assert.equal(readings.filter((reading) => reading.includes('Köln')).length, 1);
+    assert.ok(!readings.some((reading) => reading.startsWith('gbk')), readings.join());
+  });
+
+  it('names the option for a zero byte in a table, in JSON, or in the first line of text', async () => {
+    for (const [text, options] of [
+      ['a,b\n1,\0\n', { fileName: 'a.csv' }],
+      ['{}\n{"a":"\0"}\n', { fileName: 'a.jsonl' }],
+      ['id=12\0\nsent\n', { fileName: 'a.log' }],
+      ['k\0:\0v\0\n\0', { overrides: { keySeparator: ':' } }],
+    ] as const)
+      assert.match((await read(text, options)).error, /zero bytes.*--encoding.*--format text/);
+  });
+
+  it('receives the text that a decoder holds back until the end', async () => {
+    assert.deepEqual((await read(iconv.encode('x\ny\n', 'utf32be'), { encoding: 'utf32' })).values, [
+      'x',
+      'y',
+    ]);
   });
 
   it('sends binary data that ends like a line in UTF-16', async () => {
@@ -159,8 +153,8 @@ describe('a message file in a legacy encoding', () => {
   });
 
   it('does not take a log or binary data with a few zero bytes for UTF-16', async () => {
-    const log = await read([Buffer.from('got id=12\0\nsent it to \0 the shop\n')], { fileName: 'a.log' });
-    assert.deepEqual(log.values, ['got id=12\0', 'sent it to \0 the shop']);
+    const log = await read([Buffer.from('got id=12\nsent it to \0 the shop\n')], { fileName: 'a.log' });
+    assert.deepEqual(log.values, ['got id=12', 'sent it to \0 the shop']);
     const avro = '\x02\x04ab\n\0';
     assert.deepEqual((await read([Buffer.from(avro)], { fileName: 'a.dat' })).values, [avro]);
   });

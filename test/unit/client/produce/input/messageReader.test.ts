@@ -242,9 +242,9 @@ describe('message streams', () => {
   it('treats lines as raw values unless the first line is a message or the header of an export', async () => {
     assert.deepEqual(await read(undefined, '{"id":1}\n\n{"value":"a"}\n'), [
       '1 none={"id":1}',
-      '2 none=',
       '3 none={"value":"a"}',
     ]);
+    assert.deepEqual(await read(undefined, 'a\n\nb\n'), ['1 none=a', '2 none=', '3 none=b']);
     assert.deepEqual(await read(undefined, '{"value":"a"}\n\n{"value":"b"}'), ['1 none=a', '3 none=b']);
     assert.deepEqual(await read(undefined, [`\uFEFF${csvHeader}\n`, 'null,0,0,"a","1",,2\n']), ['2 a=1']);
   });

@@ -39,7 +39,8 @@ const printEach = (extension: string, head: readonly string[], print: (cell: str
 const withoutName = (layout: Layout): Layout => ({ ...layout, needsNoName: true });
 
 const layouts: Readonly<Record<string, Layout>> = {
-  'plain lines': withoutName(printEach('', ['started'], (cell) => `INFO ${cell}`)),
+  // Only a file is rejected for binary data in a later line.
+  'plain lines': withoutName(printEach('', ['started'], (cell) => `INFO ${cell.replaceAll('\x02', '')}`)),
   'a log': printEach('.log', [], (cell) => `INFO ${cell}`),
   'JSON values': printEach('.jsonl', [], (note) => JSON.stringify({ note })),
   'JSON messages': withoutName(printEach('.jsonl', [], (cell) => JSON.stringify(toMessage(cell)))),

@@ -221,8 +221,14 @@ describe('the lines around the rows of a table', () => {
     assert.equal((await read('term\nkey\nvalue\nheader\n')).values.length, 3);
   });
 
-  it('can omit empty last cells, and the name of the last column', async () => {
-    assert.deepEqual((await read('a,b,\nOak Lane\nx,1,2\ny,3\n')).values, [
+  it('stop at a short row, and name the option only if it can pad that row', async () => {
+    assert.match((await read('a,b,c\nx,1\ny,z,2\n')).error, /^2 Cells in this row: 2.*add --pad-rows\.$/);
+    for (const text of ['a,b\nx,y,z\n', 'key,value\na\n'])
+      assert.match((await read(text, { padsRows: true })).error, /^2 Cells in this row(?!.*--pad-rows)/);
+  });
+
+  it('can omit empty last cells on request, and the name of the last column', async () => {
+    assert.deepEqual((await read('a,b,\nOak Lane\nx,1,2\ny,3\n', { padsRows: true })).values, [
       '{"a":"Oak Lane","b":null,"column3":null}',
       '{"a":"x","b":1,"column3":2}',
       '{"a":"y","b":3,"column3":null}',

@@ -75,7 +75,8 @@ const samples = {
 const tombstones: Readonly<Record<ToolFormat, object>> = {
   kcat: { payload: null },
   rpk: { value: undefined },
-  kaf: { payload: '' },
+  // It has no tombstones.
+  kaf: {},
   kafkactl: { Value: null },
   kafbat: { Value: undefined },
   akhq: { value: null },
@@ -96,7 +97,7 @@ describe('exports of other tools', () => {
         headers: [{ key: 'via', value: Buffer.from('app') }],
       };
       const expected = [
-        { ...common, value: tool === 'kaf' ? Buffer.of() : null },
+        { ...common, value: tool === 'kaf' ? Buffer.from(value) : null },
         { ...common, value: Buffer.from(value) },
       ];
       for (const text of [toLines(...items), JSON.stringify(items), formatted]) {
@@ -151,11 +152,38 @@ describe('exports of other tools', () => {
     assert.equal((await read(toLines({ topic, partition, offset, timestamp, key }))).format, 'text');
   });
 
+  it('rejects a message whose data is lost, also if the format is stated', async () => {
+    for (const [tool, change, reason] of [
+      ['kaf', { payload: '' }, /^2 .*a tombstone and an empty value alike/],
+      ['rpk', { value: 'a\uFFFD' }, /^2 .*bytes are lost/],
+      ['akhq', { key: '\uFFFD' }, /^2 .*bytes are lost/],
+    ] as const)
+      for (const format of [undefined, tool])
+        assert.match(
+          (await read(toLines(samples[tool], { ...samples[tool], ...change }), { format })).error,
+          reason,
+        );
+  });
+
+  it('sends text that can be the base64 of kafkactl only if the format is stated', async () => {
+    const text = toLines({ ...samples.kafkactl, Value: 'AP8=' });
+    assert.match((await read(text)).error, /^1 .*base64.*add --format kafkactl\.$/);
+    assert.deepEqual((await read(text, { format: 'kafkactl' })).values, ['AP8=']);
+  });
+
+  it('rejects a cell that has lost data, only below the CSV header of Kafbat UI', async () => {
+    const header = 'Value,Offset,Key,Partition,Headers,Timestamp';
+    const readRow = (names: string, valueCell: string, keyCell: string) =>
+      read(`${names}\n${valueCell},"4",${keyCell},"0","{}","${date}"\n`, { fileName: 'a.csv' });
+    assert.match((await readRow(header, '""', '"k"')).error, /^2 .*its JSON export/);
+    assert.match((await readRow(header, '"v"', '""')).error, /^2 .*its JSON export/);
+    assert.match((await readRow(header, '"\uFFFD"', '"k"')).error, /^2 .*bytes are lost/);
+    assert.deepEqual((await readRow(header, '"v"', '')).values, ['v']);
+    assert.deepEqual((await readRow(header.toLowerCase(), '""', '"k"')).values, ['']);
+  });
+
   it('notes each kind of loss once', async () => {
     for (const [tool, change, note] of [
-      ['kaf', { payload: '' }, /tombstone as an empty value/],
-      ['rpk', { value: '\uFFFD' }, /bytes are lost/],
-      ['kafkactl', { Value: 'AP8=' }, /base64/],
       ['akhq', { valueSchemaId: '3' }, /decoded data/],
       ['redpanda-console', { value: { rawPayload: 'AP8=', encoding: 'binary' } }, /rawPayload/],
       ['confluent', { value_schema: {} }, /ignored, first in line 2: value_schema/],

@@ -82,6 +82,7 @@ describe('the detection of one payload', () => {
     'XML that arrives line by line': ['<a>\n', '<b/>\n', '</a>\n'],
     'XML with a nested root name': '<a\n x="/>">\n<a>1</a>\n<![CDATA[</a>]]></a>\n<!-- end -->',
     'XML with a document type': '<!DOCTYPE a [<!ENTITY b "c">]>\n<a>&b;</a>',
+    'a PDF': '%PDF-1.7\n1 0 obj\n%%EOF\n',
   };
   for (const [name, input] of Object.entries(payloads))
     it(`reads ${name} as one message, unless the format is text`, async () => {
@@ -97,7 +98,7 @@ describe('the detection of one payload', () => {
   const unclear: Readonly<Record<string, Input>> = {
     'an incomplete first document': '<a><b>\n<a><b/></a>\n',
     'lines with a control character in the first': 'frame \x02A\x03\nend\n',
-    'binary data below a line of text': Buffer.from('%PDF-1.4\n\xe2\0\n', 'latin1'),
+    'binary data below a line of text': Buffer.from('scan 4\n\xe2\0\n', 'latin1'),
   };
   for (const [name, input] of Object.entries(unclear))
     it(`rejects ${name}, and names both formats`, async () => {
@@ -105,8 +106,19 @@ describe('the detection of one payload', () => {
         assert.match((await readInput(input, { fileName })).error, /--format whole.*--format text/);
     });
 
+  it('does not split a file with a binary line, unless its name or the format means text', async () => {
+    for (const input of ['(parcel\nBonn\x04', '{"id":1}\n\x08']) {
+      assert.match(
+        (await readInput(input, { fileName: 'a.dat' })).error,
+        /^2 .*--format whole.*--format text/,
+      );
+      for (const options of [{ fileName: 'a.log' }, { fileName: 'a.dat', format: 'text' }, {}] as const)
+        assert.equal((await readInput(input, options)).messages.length, 2);
+    }
+  });
+
   it('follows a name that means lines or one value', async () => {
-    const input = Buffer.from('\0\xff first\nsecond\0\xff\n', 'latin1');
+    const input = Buffer.from('\x02\xff first\nsecond\0\xff\n', 'latin1');
     assert.equal((await readInput(input, { fileName: 'app.log' })).messages.length, 2);
     assert.equal((await readInput('a\nb\n', { fileName: 'a.bin' })).messages.length, 1);
   });

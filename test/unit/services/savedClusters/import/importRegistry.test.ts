@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readClientConfig } from '../../../../../src/cli/common/clientConfig.ts';
+import { RegistryClient } from '../../../../../src/client/schemas/registryClient.ts';
 import { readProperties } from '../../../../../src/services/savedClusters/import/propertiesFile.ts';
 import { findSpringClients } from '../../../../../src/services/savedClusters/import/springConfig.ts';
 import { fixture } from '../keyStore/support.ts';
@@ -70,7 +71,7 @@ describe('schema registry import', () => {
     const { registry, warnings } = await read(url, ...stores('changeit'));
     assert.deepEqual([Object.keys(registry?.tls ?? {}), warnings], [['ca', 'cert', 'key'], '']);
     const rejected = await read(url, ...stores('x'));
-    assert.match(rejected.registry?.tlsProblem ?? '', /^Cannot read trust store .* password is wrong/);
+    assert.match(rejected.registry?.problem ?? '', /^Cannot read trust store .* password is wrong/);
   });
 
   it('imports a token endpoint', async () => {
@@ -93,13 +94,22 @@ describe('schema registry import', () => {
     [`basic.auth.user.info=\${EDDY_NOT_SET}`, /Set the variable/],
     ['bearer.auth.issuer.endpoint.url=http://id.example', /https/],
   ] as const) {
-    it(`imports the brokers but not the registry with ${line}`, async () => {
+    it(`imports the brokers, and a registry that fails, with ${line}`, async () => {
       const { registry, warnings } = await read(url, line);
-      assert.equal(registry, undefined);
+      assert.ok(registry);
+      await assert.rejects(new RegistryClient(registry).subjects(), reason);
       assert.match(warnings, reason);
       assert.doesNotMatch(warnings, /secret/);
     });
   }
+
+  it('fails with an unset variable as its URL, and is absent only without a URL', async () => {
+    assert.match(
+      (await read(`schema.registry.url=\${EDDY_NOT_SET}`)).registry?.problem ?? '',
+      /EDDY_NOT_SET/,
+    );
+    assert.equal((await read(`basic.auth.user.info=\${EDDY_NOT_SET}`)).registry, undefined);
+  });
 
   it('shares the registry of Spring consumers with clients of the same servers', () => {
     const lines = ['bootstrap-servers=a:1', `consumer.properties.${url}`, 'admin.bootstrap-servers=b:1'];
