@@ -118,7 +118,7 @@ describe('remote cluster', function () {
     await page.getByRole('treeitem', { name: /^Topics · 1 of 1 in focus/ }).waitFor();
   });
 
-  it('warns a script that creates a topic or moves a group, and continues', () => {
+  it('warns a script that creates a topic or moves a group with --yes, and continues', () => {
     const [config, file] = [join(certificates, 'client.properties'), join(certificates, 'script.kafka')];
     writeFileSync(
       config,
@@ -129,10 +129,14 @@ describe('remote cluster', function () {
       `CONSUMER\ntopic: ${topic}\n-- @group: billing\n-- @expect: offset >= 0`,
     ];
     writeFileSync(file, [...step, ...step, 'PRODUCER\ntopic: audit\n{}'].join('\n\n###\n\n'));
-    const { status, stdout, stderr } = spawnSync(process.execPath, [cli, 'run', file, '--config', config], {
-      encoding: 'utf8',
-      timeout: 50_000,
-    });
+    const { status, stdout, stderr } = spawnSync(
+      process.execPath,
+      [cli, 'run', file, '--config', config, '--yes'],
+      {
+        encoding: 'utf8',
+        timeout: 50_000,
+      },
+    );
     assert.equal(status, 0, stdout + stderr);
     assert.equal(stderr.match(/The group "billing" already has offsets/g)?.length, 1, stderr);
     assert.match(stderr, /The topic "audit" does not exist/);

@@ -199,7 +199,7 @@ is a value, unless the input is formatted JSON, XML, binary data, or messages in
                             a group is running, and each running group commits them without a known failure
   --group GROUP             with --wait, count only this group, which must be running; can be repeated
   --timeout 30s             the limit of --wait
-  --reset-retries           remove the retry and error headers of dead letters, so that they count as new messages
+  --reset-retries           remove the retry and error headers of all dead letters, and list the other headers
   --timestamp now|keep      use the current time, or each message's own; default: now with --reset-retries,
                             otherwise keep
   --keep-partition          use the partition of each message; default: by key
@@ -254,6 +254,7 @@ ${listExitCodes}`,
   --env NAME                environment in .eddy/environments.json; also the cluster's name for "@cluster:"
   --var name=value          override a variable or secret; can be repeated
   --junit FILE              also write the results as JUnit XML
+  --yes                     let "@group:" commit past the waiting messages of an existing group
 ${sendOptions}
   --bootstrap-servers LIST  run on this cluster, given as host:port,host:port
   --config FILE             run on the cluster in this client.properties, with its TLS settings and login

@@ -42,6 +42,7 @@ const options = {
   env: { type: 'string' },
   var: { type: 'string', multiple: true },
   junit: { type: 'string' },
+  yes: { type: 'boolean' },
 } as const;
 
 const colours = { passed: 32, failed: 31, errored: 31, skipped: 2 } as const;
@@ -107,7 +108,7 @@ async function run(args: readonly string[]): Promise<number> {
 
 async function runAll(
   inputs: readonly RunInput[],
-  cluster: ClusterArguments,
+  cluster: ClusterArguments & { readonly yes?: boolean },
   embedded: BrokerControl | undefined,
   sendChoices: SendChoices,
 ): Promise<{ readonly code: number; readonly files: readonly FileResults[] }> {
@@ -138,6 +139,7 @@ async function runAll(
         l10n: englishLocalizer,
         signal: stop.signal,
         onWarning,
+        waitingAdvice: cluster.yes || embedded ? undefined : 'To commit past them, add --yes.',
         // A script cannot respond to a prompt, so it continues after a warning.
         async approveSideEffect(effect: SideEffect) {
           if (isLocalEddy || service.profile.readOnly) return true;

@@ -70,7 +70,7 @@ function unknownPragmaProblem(name: TextSpan): KafkaFileProblem {
   const intended = guessPragmaName(name.text);
   if (intended === undefined) {
     return createProblem(
-      'pragma',
+      'pragma-unknown',
       'warning',
       name,
       'Unknown pragma "@{0}". The line is read as a comment.',

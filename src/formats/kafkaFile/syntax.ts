@@ -105,6 +105,7 @@ export type ProblemCode =
   | 'partitions'
   | 'pragma'
   | 'pragma-in-value'
+  | 'pragma-unknown'
   | 'pragma-unused'
   | 'property-colon'
   | 'property-duplicate'

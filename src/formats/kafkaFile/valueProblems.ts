@@ -88,7 +88,7 @@ function checkPragmasInValue({ text, start }: TextSpan): readonly KafkaFileProbl
       createProblem(
         // A real message can start with text such as "@group". That case gets a problem code that still lets
         // the block run.
-        /^(?:--|@cluster$)/.test(matched) ? 'pragma-in-value' : 'comment-misplaced',
+        /^(?:--|@cluster$)/.test(matched) ? 'pragma-in-value' : 'pragma-unknown',
         'warning',
         { start: start + index, end: start + index + matched.length },
         template,

@@ -53,7 +53,8 @@ Restricted Mode always applies: no files outside the workspace, no environment v
     const sendSettings = createSendSettings(service, choices, (text, remedies) =>
       warnings.push(appendArguments(text, remedies)),
     );
-    const results = await runFile(input.file, { ...context, sendSettings, runOptions: publishOptions });
+    const advice = { runOptions: publishOptions, waitingAdvice: 'To skip them, use the group tool first.' };
+    const results = await runFile(input.file, { ...context, ...advice, sendSettings });
     const problems = results.filter(({ state }) => state === 'failed' || state === 'errored');
     return {
       passed: problems.length === 0 && !timeout.aborted,

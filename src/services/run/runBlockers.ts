@@ -1,6 +1,6 @@
 /**
  * Finds the problems that prevent a file from running, before anything is sent. A warning also prevents the
- * run if part of the file would otherwise be skipped.
+ * run if part of the file would otherwise be skipped, or be sent as a part of a message.
  */
 import { LineIndex } from '../../base/text/lineIndex.ts';
 import { isExpectation } from '../../formats/kafkaFile/expectation.ts';
@@ -26,8 +26,14 @@ export interface RunBlocker {
 const blockingWarnings: readonly ProblemCode[] = [
   'block-keyword',
   'block-not-separated',
+  'comment-misplaced',
+  'from',
+  'header',
+  'pragma',
   'pragma-in-value',
   'pragma-unused',
+  'property-duplicate',
+  'property-misplaced',
   'property-unknown',
 ];
 

@@ -10,10 +10,12 @@ export interface RunContext extends PublishContext {
   readonly brokers: BrokerControl | undefined;
   readonly variables: RunVariables;
   readonly signal: AbortSignal;
-  /** If set, it receives the warnings about publishing and `from`, and the results omit them. */
+  /** If set, it receives the warnings about publishing, and the results omit them. */
   onWarning?(text: string): void;
   /** Called before a block may create a topic or commit offsets. If it returns false, the run ends. */
   approveSideEffect?(effect: SideEffect): Promise<boolean>;
+  /** If set, a block does not commit past a group's waiting messages. Its error ends with this advice. */
+  readonly waitingAdvice?: string | undefined;
   /** Called after an expectation with `-- @group:` has committed offsets. */
   readonly onCommit?: ((groupId: string, offsets: readonly PartitionOffset[]) => void) | undefined;
 }

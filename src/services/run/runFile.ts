@@ -7,7 +7,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { errorMessage } from '../../base/errors.ts';
 import type { PartitionOffset } from '../../client/model.ts';
 import { findBlockProblems } from '../../formats/kafkaFile/findProblems.ts';
-import { planConsumer } from '../../formats/kafkaFile/plan.ts';
 import { readStep } from '../../formats/kafkaFile/steps.ts';
 import type {
   ConsumerBlock,
@@ -42,6 +41,7 @@ interface RunState {
   readonly file: KafkaFile;
   readonly context: RunContext;
   readonly faults: RunFaults | undefined;
+  readonly newGroups: Set<string>;
   /**
    * The end offsets of the topics, fetched before the first action. By default, expectations start reading
    * there.
@@ -83,6 +83,7 @@ export async function runFile(
     topicNames: new Set(),
     textVariables: findUndefinedVariables(file, context.variables),
     faults: brokers && new RunFaults(brokers, service),
+    newGroups: new Set(),
   };
   let hasErrored = false;
   try {
@@ -140,12 +141,9 @@ async function performAction(action: RunAction, run: RunState): Promise<ActionOu
   const { block, start, end } = action.positionedBlock;
   const scope = createBlockScope(file, action.positionedBlock, variables);
   const outcome =
-    block.kind === 'producer'
-      ? await produce(block, scope, run)
-      : await consume(block, scope, run.startOffsets, run);
-  // `consume` reports the warning about `from`, with resolved variables.
+    block.kind === 'producer' ? await produce(block, scope, run) : await consume(block, scope, run);
   const warnings = findBlockProblems(block, variables.functions)
-    .filter(({ severity, code }) => severity === 'warning' && code !== 'from')
+    .filter(({ severity }) => severity === 'warning')
     .concat(run.textVariables.filter((problem) => start <= problem.start && problem.start < end))
     .map(({ template, values }) => l10n.t(template, ...values))
     .concat(outcome.warnings ?? []);
@@ -155,17 +153,10 @@ async function performAction(action: RunAction, run: RunState): Promise<ActionOu
 async function consume(
   block: ConsumerBlock,
   scope: VariableScope,
-  startOffsets: readonly PartitionOffset[],
-  { file, context }: RunState,
+  { file, context, startOffsets = [], newGroups }: RunState,
 ): Promise<ActionOutcome> {
-  const reported: string[] = [];
-  const { l10n, onWarning = (text: string) => reported.push(text) } = context;
-  const planResult = planConsumer(block, scope);
-  const problem = 'plan' in planResult ? planResult.warnings.find(({ code }) => code === 'from') : undefined;
-  if (problem !== undefined) onWarning(l10n.t(problem.template, ...problem.values));
-  const checked = await checkExpectation(block, scope, startOffsets, context);
-  const outcome = await explainFailure(checked, file, context);
-  return { ...outcome, warnings: reported.concat(outcome.warnings ?? []) };
+  const outcome = await checkExpectation(block, scope, startOffsets, newGroups, context);
+  return await explainFailure(outcome, file, context);
 }
 
 async function produce(block: ProducerBlock, scope: VariableScope, run: RunState): Promise<ActionOutcome> {

@@ -53,6 +53,43 @@ describe('run', () => {
     assert.match(stdout, /^4 passed$/m);
   });
 
+  it('commits past the waiting messages of an existing group only with --yes', async () => {
+    const client = openClient(clean);
+    const [topic, group] = [await createTestTopic(clean, client, 2), unique('billing')];
+    await client.produce([{ topic, partition: 1, value: bytes('invoice') }]);
+    // The message waits in a partition for which the group has no offset.
+    await client.admin.alterGroupOffsets(group, [{ topic, partition: 0, offset: 0 }]);
+    const expectation = `CONSUMER\ntopic: ${topic}\n-- @group: ${group}\n-- @within: 30s\n-- @expect: value == "test"`;
+    const file = write('a.kafka', `PRODUCER\ntopic: ${topic}\n-- @partition: 1\ntest`, expectation);
+    const rejected = await run(['run', file]);
+    assert.equal(rejected.code, 3);
+    assert.match(rejected.stdout, /has waiting messages in .* add --yes/);
+    const { partitions } = await client.describeGroup(group);
+    assert.deepEqual(
+      partitions.flatMap(({ committed }) => committed ?? []),
+      [0],
+    );
+    assert.equal((await run(['run', file, '--yes'])).code, 0);
+    assert.equal((await run(['run', file])).code, 0, 'only the message of the run itself waits');
+  });
+
+  it('lets the blocks of a new group read the older messages in turn', async () => {
+    const client = openClient(clean);
+    const topics = [await createTestTopic(clean, client, 1), await createTestTopic(clean, client, 1)];
+    await client.produce(topics.map((topic) => ({ topic, value: bytes('old') })));
+    const options = `from: earliest\n-- @group: ${unique('test')}\n-- @within: 30s\n-- @expect: value == "old"`;
+    const file = write('a.kafka', ...topics.map((topic) => `CONSUMER\ntopic: ${topic}\n${options}`));
+    const { code, stdout } = await run(['run', file]);
+    assert.equal(code, 0, stdout);
+  });
+
+  it('does not read the date in a variable as an offset', async () => {
+    const block = `CONSUMER\ntopic: ${unique('any')}\nfrom: {{since}}\n-- @expect-none`;
+    const { code, stdout } = await run(['run', write('a.kafka', block), '--var', 'since=2026-03-01']);
+    assert.equal(code, 3);
+    assert.match(stdout, /is read as offset 2026/);
+  });
+
   it('does not treat a missing topic as an empty one', async () => {
     const block = `CONSUMER\ntopic: ${unique('missing')}\n-- @within: 0s\n-- @expect-none`;
     const { code, stdout } = await run(['run', write('a.kafka', block, block)]);

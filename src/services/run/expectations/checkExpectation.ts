@@ -43,12 +43,14 @@ export async function captureStartOffsets(file: KafkaFile, context: RunContext):
 
 /**
  * Reads the topic and reports whether the expectation is met.
+ * @param newGroups the groups that had no offsets before the run. The block adds its own, if it is new.
  * @throws {RunError} If the result cannot be determined.
  */
 export async function checkExpectation(
   block: ConsumerBlock,
   scope: VariableScope,
   startOffsets: Offsets,
+  newGroups: Set<string>,
   context: RunContext,
 ): Promise<ActionOutcome> {
   const { service, signal, l10n } = context;
@@ -57,11 +59,14 @@ export async function checkExpectation(
     throw new RunError(l10n.t(result.problem.template, ...result.problem.values));
   };
   const planResult = planConsumer(block, scope);
+  // With a variable in `from`, only the run can find that a part of the position would be ignored.
+  const partialStart = 'plan' in planResult && planResult.warnings.find(({ code }) => code === 'from');
+  if (partialStart) unwrap({ problem: partialStart });
   const plan = unwrap('plan' in planResult ? { value: planResult.plan } : { problem: planResult.error });
-  const {
-    topic: { text: topic },
-    partitions,
-  } = plan;
+  const topic = plan.topic.text;
+  const { partitions } = plan;
+  const isRead = (start: PartitionOffset): boolean =>
+    start.topic === topic && partitions?.includes(start.partition) !== false;
   if (partitions?.length === 0)
     throw new RunError(l10n.t('The block does not select any partition. Check "partitions:".'));
   const expectation = readExpectation(block);
@@ -73,10 +78,10 @@ export async function checkExpectation(
   const readsValuesAsText = plan.valueFormat.name === 'string' && plan.valueFormat !== plainText;
   const matchCounter = new MatchCounter(conditions, { ...expectation, readsValuesAsText }, zone);
   try {
-    const starts = [
-      ...(await resolveStartOffsets(plan, startOffsets, context)),
-      ...(await fetchCommittedOffsets(group, context)),
-    ].filter((start) => start.topic === topic && partitions?.includes(start.partition) !== false);
+    const committed = (await fetchCommittedOffsets(group, newGroups, context)).filter(isRead);
+    const starts = [...(await resolveStartOffsets(plan, startOffsets, context)).filter(isRead), ...committed];
+    if (group && !newGroups.has(group))
+      await protectWaiting({ group, topic, committed, ends: startOffsets.filter(isRead) }, context);
     if (group && (await context.approveSideEffect?.({ kind: 'useGroup', topic, group })) === false)
       throw new RunError(l10n.t('The run was cancelled.'));
     const watch = new TopicWatch({
@@ -102,6 +107,21 @@ export async function checkExpectation(
     warnings: matchCounter.describeWarnings(l10n),
     messages: matchCounter.messages.map((record) => recordLines(record, l10n)),
   };
+}
+
+/** @throws {RunError} if the group had unread messages before the run, and the user has not consented */
+async function protectWaiting(
+  { group, topic, committed, ends }: { group: string; topic: string; committed: Offsets; ends: Offsets },
+  context: RunContext,
+): Promise<void> {
+  if (context.waitingAdvice === undefined) return;
+  // In a partition without a committed offset, the application may read from the beginning.
+  const starts = [...(await fetchCurrentOffsets([topic], 'earliest', context)), ...committed];
+  const positions = new Map(starts.map(({ partition, offset }) => [partition, offset]));
+  if (ends.every(({ partition, offset }) => (positions.get(partition) ?? offset) >= offset)) return;
+  throw new RunError(
+    `The group "${group}" has waiting messages in ${topic}, which its application would never receive. Use another name after "@group:". ${context.waitingAdvice}`,
+  );
 }
 
 async function resolveStartOffsets(
@@ -138,6 +158,7 @@ function fetchCurrentOffsets(
  */
 async function fetchCommittedOffsets(
   group: string | undefined,
+  newGroups: Set<string>,
   { service, signal, l10n }: RunContext,
 ): Promise<Offsets> {
   if (group === undefined) return [];
@@ -147,6 +168,7 @@ async function fetchCommittedOffsets(
       l10n.t('Consumer group "{0}" has members. Stop them, or use another name after "@group:".', group),
     );
   }
+  if (partitions.every(({ committed }) => committed === undefined)) newGroups.add(group);
   return partitions.flatMap(({ topic, partition, committed, start = 0, end = Number.POSITIVE_INFINITY }) =>
     committed === undefined || committed < start || committed > end
       ? []
