@@ -78,7 +78,7 @@ describe('the cluster that a command selects', () => {
     assert.equal((await waitForResult(start(['topics'], { EDDY_READ_ONLY: 'ture' }))).code, 2);
   });
 
-  it('is reported once if it is not Eddy, with the offsets that run commits', async () => {
+  async function listenAsOtherKafka() {
     // With another client ID, the broker does not list the control API.
     const proxy = createServer((socket) => {
       const upstream = connect(Number(servers.split(':')[1]), '127.0.0.1').on('error', () =>
@@ -93,6 +93,39 @@ describe('the cluster that a command selects', () => {
         .on('close', () => upstream.destroy());
     });
     await once(proxy.listen(0, '127.0.0.1'), 'listening');
+    return proxy;
+  }
+
+  it('is changed only on request if another Kafka has the port of the cluster file', async () => {
+    const proxy = await listenAsOtherKafka();
+    const { port } = proxy.address() as AddressInfo;
+    const content = { brokers: 1, port, topics: { declared: {} } };
+    writeFileSync(join(folder, '.eddy/cluster.json'), JSON.stringify(content));
+    writeFileSync(join(folder, 'message.txt'), 'hello\n');
+    try {
+      for (const args of [
+        ['publish', 'tunnel', 'message.txt'],
+        ['publish', 'selected', 'message.txt'],
+        ['topic', 'create', 'tunnel'],
+        ['topic', 'delete', 'selected', '--yes'],
+      ]) {
+        const { code, stderr } = await eddy(...args);
+        assert.equal(code, 3, stderr);
+        assert.match(stderr, new RegExp(`not an Eddy cluster.*--bootstrap-servers 127.0.0.1:${port}`));
+      }
+      assert.match((await eddy('topics')).stdout, /^(?!.*^tunnel).*^selected/ms);
+      assert.equal(
+        (await eddy('topic', 'create', 'named', '--bootstrap-servers', `127.0.0.1:${port}`)).code,
+        0,
+      );
+      assert.match((await eddy('apply', '--yes')).stdout, /create topic declared.*Applied/s);
+    } finally {
+      proxy.close();
+    }
+  });
+
+  it('is reported once if it is not Eddy, with the offsets that run commits', async () => {
+    const proxy = await listenAsOtherKafka();
     const variables = { EDDY_BOOTSTRAP_SERVERS: `127.0.0.1:${(proxy.address() as AddressInfo).port}` };
     const consumer =
       'CONSUMER\ntopic: audited\nfrom: earliest\n-- @group: audit\n-- @expect: value == "one"\n';

@@ -4,5 +4,5 @@ import type { ClusterArguments } from '../common/clusterCommand.ts';
 
 /** Eddy's environment variables still override the ports of the file. */
 export function getLocalAddresses(project: ClusterFile): ClusterArguments {
-  return { project, isChange: true, canDelete: true };
+  return { project, isChange: true, canDelete: true, confirmsAddress: true };
 }

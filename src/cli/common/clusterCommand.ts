@@ -6,7 +6,7 @@ import { englishLocalizer } from '../../base/localizer.ts';
 import { parseOptions } from '../../base/process/parseOptions.ts';
 import { ClusterClient } from '../../client/clusterClient.ts';
 import type { ClusterService, ProduceOptions } from '../../client/clusterService.ts';
-import { type KafkaError, toKafkaError } from '../../client/errors.ts';
+import { type KafkaError, localError, toKafkaError } from '../../client/errors.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import { type ConnectionFinding, probeConnection } from '../../client/probeConnection.ts';
 import type { PackedMessages } from '../../client/produce/send/packedMessages.ts';
@@ -43,6 +43,8 @@ export interface ClusterArguments extends ClusterSelection {
   readonly isChange?: boolean;
   /** If true, the command can delete data, so it checks which project owns the cluster. */
   readonly canDelete?: boolean;
+  /** If true, the command shows the address in its own confirmation, so the cluster need not be Eddy. */
+  readonly confirmsAddress?: boolean;
   /** The path of the cluster file, if an option selects it. */
   readonly file?: string | undefined;
   /** The ID and name of the cluster. They are compared with the `-- @cluster:` lines of a `.kafka` file. */
@@ -107,8 +109,13 @@ export async function withCluster(
   if (isChange) printError(note);
   // A pipeline that publishes to the address in its own arguments stays silent.
   const isAddressKnown = isChange || resolved.source === '--bootstrap-servers';
-  let warning: Promise<void> | undefined;
-  const beforeWrite = (): Promise<void> => (warning ??= warnIfNotEddy(service, resolved));
+  let check: Promise<void> | undefined;
+  const beforeWrite = (): Promise<void> =>
+    (check ??= checkIsEddy(service, resolved, cluster).catch((error: unknown) => {
+      // A write that is retried after a network error needs a new check.
+      check = undefined;
+      throw error;
+    }));
   const service = new TerminalClient({ ...profile, beforeWrite }, isAddressKnown ? undefined : note);
   try {
     if (cluster.canDelete) await checkClusterOwner(service, resolved, cluster.file);
@@ -161,16 +168,31 @@ export async function withRegistry(
   }
 }
 
-/** A local port can be a tunnel to a shared cluster. A failure of this check does not prevent the change. */
-async function warnIfNotEddy(service: ClusterService, { profile, source }: ResolvedCluster): Promise<void> {
+/**
+ * A local port can be a tunnel to a shared cluster. The port in a cluster file is meant for Eddy, so another
+ * Kafka there needs the user's consent.
+ * @throws {KafkaError}
+ */
+async function checkIsEddy(
+  service: ClusterService,
+  { profile, source }: ResolvedCluster,
+  { confirmsAddress }: ClusterArguments,
+): Promise<void> {
   if (source === '--bootstrap-servers' || source === '--config' || source === 'the editor window') return;
+  const requiresEddy = source === clusterFilePath && !confirmsAddress;
   const isOtherKafka = await service.eddy().then(
     (control) => control === undefined,
-    () => false,
+    (error: unknown) => (requiresEddy ? Promise.reject(error) : false),
   );
   if (!isOtherKafka) return;
+  const servers = profile.bootstrapServers.join(',');
+  if (requiresEddy)
+    throw localError(
+      'READ_ONLY',
+      `nothing was changed, because ${servers}, the port in ${source}, is not an Eddy cluster. To change that cluster, add --bootstrap-servers ${servers}`,
+    );
   printError(
-    `warning: writing to ${profile.bootstrapServers.join(',')}, which is not an Eddy cluster. To select it explicitly, add --bootstrap-servers. To reject changes, add --read-only or set EDDY_READ_ONLY=1`,
+    `warning: writing to ${servers}, which is not an Eddy cluster. To select it explicitly, add --bootstrap-servers. To reject changes, add --read-only or set EDDY_READ_ONLY=1`,
   );
 }
 
