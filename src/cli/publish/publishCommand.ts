@@ -72,7 +72,6 @@ interface Publishing extends SendChoices {
 /** The option that solves each kind of warning. */
 const warningHints: Partial<Record<PublishWarning['kind'], string>> = {
   timestamp: ' To use the current time, add --timestamp now.',
-  retryHeaders: ' To remove them, add --reset-retries.',
 };
 
 const progressIntervalMs = 200;
@@ -161,7 +160,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       encoders,
       keepsPartition,
       usesCurrentTime: timestamp === 'now',
-      retryHeaders: values['reset-retries'] ? 'removeWithFailure' : undefined,
+      retryHeaders: values['reset-retries'] ? 'removeWithFailure' : 'removeIfSentBack',
       addedHeaders: overrides.headers,
       l10n: englishLocalizer,
       produceOptions: { ...sendSettings, awaitsRecovery: true, signal: interrupt.signal },

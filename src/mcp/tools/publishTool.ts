@@ -40,7 +40,6 @@ const input = z.strictObject({
 /** The argument that solves each kind of warning. */
 const warningHints: Partial<Record<PublishWarning['kind'], string>> = {
   timestamp: ' To use the current time, omit timestamp.',
-  retryHeaders: ' To restart its retries, omit these headers.',
 };
 
 export const publishTool = defineTool({
@@ -91,6 +90,7 @@ export const publishTool = defineTool({
       encoders: plan.encoders,
       keepsPartition: false,
       produceOptions: { ...plan.sendSettings, signal },
+      retryHeaders: 'removeIfSentBack',
       onWarning: ({ kind, line, text, remedies }) =>
         warnings.push(`messages[${line}]: ${appendArguments(text, remedies)}${warningHints[kind] ?? ''}`),
       onAcknowledged: ({ line }, result) => sent.set(line, result),

@@ -10,7 +10,7 @@ import type { TopicLimits } from './topicLimits.ts';
 
 export interface PublishWarning {
   /** A front end uses the kind to name its own option that solves the problem. */
-  readonly kind: 'shape' | 'timestamp' | 'retryHeaders' | 'note';
+  readonly kind: 'shape' | 'timestamp' | 'note';
   readonly line: number;
   /** Localized. */
   readonly text: string;
@@ -23,7 +23,7 @@ export interface PipelineOptions extends ComparedTopic {
   /** If true, the timestamps of the input are replaced by the time of sending. */
   readonly usesCurrentTime?: boolean | undefined;
   /**
-   * By default, a dead letter that returns to its original topic keeps its retry count, with a warning.
+   * By default, a dead letter that returns to its topic keeps the count that the user typed, with a warning.
    * `remove` leaves the headers about the failure to the caller. The other choices remove them too.
    */
   readonly retryHeaders?: 'remove' | 'removeWithFailure' | 'removeIfSentBack' | undefined;

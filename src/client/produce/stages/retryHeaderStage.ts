@@ -3,6 +3,7 @@
  * after its first failure. If the original position stays, a new failure is credited to the first message.
  */
 
+import { formatLimitedList } from '../../../base/text/formatLimitedList.ts';
 import { findOriginalTopic, isRetryHeader } from '../../../formats/messages/deadLetters/deadLetter.ts';
 import {
   hasDeadLetterHeaders,
@@ -10,6 +11,8 @@ import {
 } from '../../../formats/messages/deadLetters/readFailure.ts';
 import type { LineMessage } from '../input/messageReader.ts';
 import type { PublishStage, StageContext } from './publishStage.ts';
+
+const maxListedNames = 50;
 
 export function createRetryHeaderStage({
   topic,
@@ -32,7 +35,7 @@ export function createRetryHeaderStage({
       const text = l10n.t(
         'The dead letter keeps its retry_topic-* headers, so its consumer may not retry it.',
       );
-      onWarning({ kind: 'retryHeaders', line, text });
+      onWarning({ kind: 'note', line, text });
       return batch;
     }
     if (retryHeaders === 'removeIfSentBack') {
@@ -42,9 +45,21 @@ export function createRetryHeaderStage({
       onWarning({ kind: 'note', line, text });
     }
     const keepsFailure = retryHeaders === 'remove';
-    return batch.map((message) =>
+    const reset = batch.map((message) =>
       isAffected(message) ? withoutRetryHeaders(message, keepsFailure, addedNames) : message,
     );
+    // An application can count its attempts in a header of its own, which only the user can recognize.
+    const remaining =
+      retryHeaders === 'removeWithFailure' ? reset.flatMap(({ headers = [] }) => headers) : [];
+    const names = [...new Set(remaining.map(({ key }) => key))].filter((key) => !addedNames.has(key)).sort();
+    if (names.length === 0) return reset;
+    const list = formatLimitedList(names, l10n, { maxItems: maxListedNames });
+    const text = l10n.t(
+      'These headers remain: {0}. If one counts the attempts, remove it from the input.',
+      list,
+    );
+    onWarning({ kind: 'note', line, text });
+    return reset;
   };
 }
 

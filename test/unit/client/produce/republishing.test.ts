@@ -33,7 +33,7 @@ describe('publishing an export', () => {
       const [message] = await stage(messages);
       return [message?.headers?.length, ...kinds];
     };
-    assert.deepEqual(await run('orders'), [2, 'retryHeaders']);
+    assert.deepEqual(await run('orders'), [2, 'note']);
     assert.deepEqual(await run('orders', 'removeIfSentBack'), [0, 'note']);
     assert.deepEqual(await run('orders-dlt', 'removeIfSentBack'), [2]);
     assert.deepEqual(await run('other', 'remove'), [1]);
@@ -50,6 +50,20 @@ describe('publishing an export', () => {
       message?.headers?.map(({ key }) => key),
       ['reason'],
     );
+  });
+
+  it('lists the headers that remain after a reset, except those that the user has added', async () => {
+    const headers = { original_topic: 'orders', tries: '3', source: 'cli', span: 'a' };
+    const { messages } = await readInput(JSON.stringify({ value: 'v', headers }));
+    const texts: string[] = [];
+    await createRetryHeaderStage({
+      topic: 'orders',
+      retryHeaders: 'removeWithFailure',
+      addedHeaders: [{ key: 'source', value: null }],
+      l10n,
+      onWarning: ({ text }) => texts.push(text),
+    })(messages);
+    assert.match(texts.join('\n'), /^These headers remain: span, tries\. .*$/);
   });
 
   it('removes the headers that an application has given its dead letter', async () => {
