@@ -9,6 +9,8 @@ import { readServiceSettings } from './settings/readServiceSettings.ts';
 import { ServiceSettings } from './settings/serviceSettings.ts';
 import { SettingsFiles } from './settings/settingsFiles.ts';
 
+export { findIgnoredFiles } from './files/ignoreRules.ts';
+
 /**
  * Returns the ports of all services, including those that do not use Kafka. It needs no scan.
  * @param paths the files to read, relative to `root`

@@ -26,6 +26,13 @@ export const credentialWord = `(?:${distinctWords.join('|')}|(?<![a-z])(?:${whol
 /** Kafka's own names begin with `key`, as in `key.serializer`, so it counts only as the last word. */
 const credentialName = new RegExp(`${credentialWord}|(?<![a-z])(?:key|pem)$`, 'i');
 
+const credentialHeader = new RegExp(`${credentialWord}$`, 'i');
+
+/** Returns true for a header such as `Authorization` or `X-Api-Key`, but not for `idempotency-key`. */
+export function isCredentialHeader(name: string): boolean {
+  return credentialHeader.test(name);
+}
+
 /** Returns true if the name of a variable suggests a credential, such as `DB_PWD` or `signingKey`. */
 export function isCredentialName(name: string): boolean {
   return credentialName.test(name) || credentialName.test(name.replace(/(?<=[a-z])(?=[A-Z])/g, '_'));

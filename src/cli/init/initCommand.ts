@@ -177,6 +177,7 @@ async function offerTopics(
   const gap = describeScanGap(unanalyzedPaths);
   if (gap !== undefined) note?.(gap);
   if (problem !== undefined) {
+    if (hasAddTopics) throw new UsageError(`nothing was written, because --add-topics failed. ${problem}`);
     const warning = `No topics were added from your code ("eddy init --add-topics"). ${problem}`;
     return { ...none, warnings: [warning] };
   }

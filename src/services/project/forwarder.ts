@@ -10,7 +10,7 @@ import { projectFolder, socketFolder } from './containerAccess.ts';
 import { startupMarkerName } from './startupMarker.ts';
 
 /** The recommended way to start a project's cluster in a terminal. It keeps the data, as Compose does. */
-export const startCommand = 'eddy broker --data-dir .kafka-data';
+export const startCommand = 'eddy broker --dev --data-dir .kafka-data';
 
 /** A port of a forwarder, and the socket and the loopback port of Eddy that it leads to. */
 export type ForwardedPort = Omit<ContainerPort, 'host'>;

@@ -3,9 +3,10 @@
  * by folder, because ignoring a folder also ignores its contents.
  */
 
-import { readFile, stat } from 'node:fs/promises';
-import { dirname, join, relative, resolve, sep } from 'node:path';
+import { readFile, realpath, stat } from 'node:fs/promises';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import ignore, { type Ignore } from 'ignore';
+import { containsPath } from '../../../base/files/containsPath.ts';
 import { decodeTextOrEmpty } from '../../../base/text/decodeText.ts';
 import { readGitMetadata } from './gitMetadata.ts';
 
@@ -101,6 +102,28 @@ export async function addIgnoreFiles(
 export function isIgnored(rules: FolderIgnoreRules, name: string): boolean {
   const path = (rules.path + name).slice(rules.workTreePathLength).replace(/\/$/, '');
   return matchesRules(rules, name, rules.tracked.has(path));
+}
+
+/**
+ * Returns the files that are ignored, or that link to an ignored file.
+ * @param paths absolute paths
+ */
+export async function findIgnoredFiles(root: string, paths: readonly string[]): Promise<ReadonlySet<string>> {
+  const realRoot = await realpath(root);
+  const rootRules = await addIgnoreFiles(await loadInheritedRules(realRoot), realRoot);
+  const ignored = new Set<string>();
+  for (const path of paths) {
+    const target = await realpath(path).catch(() => undefined);
+    if (target === undefined || !containsPath(realRoot, target)) continue;
+    let rules = rootRules;
+    let folder = realRoot;
+    for (const name of relative(realRoot, target).split(sep).slice(0, -1)) {
+      folder = join(folder, name);
+      rules = await addIgnoreFiles(rulesForSubfolder(rules, name), folder);
+    }
+    if (isIgnored(rules, basename(target))) ignored.add(path);
+  }
+  return ignored;
 }
 
 /** Returns the rules for a subfolder, before its own ignore files are read. */

@@ -1,5 +1,5 @@
 /** Finds the addresses of Kafka's services in the settings of the other services. */
-import { readMountedFiles } from './mountedFiles.ts';
+import { listMountedFiles, readMountedFile } from './mountedFiles.ts';
 import type { ProjectFolder } from './projectFolder.ts';
 import type { ClassifiedService } from './serviceRoles.ts';
 
@@ -105,7 +105,9 @@ function listAddresses(service: ClassifiedService, project: ProjectFolder): read
     ...environment.values(),
     ...[entrypoint, command, ...commands].map((words) => words.join(' ')),
     ...joinHostAndPortVariables(environment),
-    ...(role === undefined ? readMountedFiles(service, project) : []),
+    ...(role === undefined ? listMountedFiles(service, project) : []).map((path) =>
+      readMountedFile(path, project),
+    ),
   ];
   const addresses = new Map<string, Address>();
   for (const text of texts) {

@@ -13,7 +13,8 @@ import { describeUnreadScripts } from './describeUnreadScripts.ts';
 import { describeUnservedAddresses } from './describeUnservedAddresses.ts';
 import { isHarmless } from './harmless.ts';
 import { listUnstoredBrokers } from './listUnstoredBrokers.ts';
-import { loadServices } from './loadServices.ts';
+import { loadProject } from './loadServices.ts';
+import { listMountedFiles } from './mountedFiles.ts';
 import { needsContainers } from './needsContainers.ts';
 import { ComposeError, type ImportNotes, ProjectFolder } from './projectFolder.ts';
 import { findRelatedFiles } from './relatedFiles.ts';
@@ -75,13 +76,23 @@ async function convertProject(
   const [first = '', ...others] = paths.map((path) => resolve(root, path));
   const absolutePaths = others.length > 0 ? [first, ...others] : await findRelatedFiles(project, first);
   const files = absolutePaths.map((path) => project.relative(path));
-  const allServices = classifyServices(await loadServices(project, absolutePaths, notes), project, notes);
-  if (!allServices.some(({ role }) => role === 'broker'))
+  const bundle = await import('../../../analysis/workspace/settingsBundle.ts');
+  const findIgnored = (candidates: readonly string[]) => bundle.findIgnoredFiles(root, candidates);
+  const loaded = await loadProject(project, absolutePaths, notes, findIgnored);
+  const allServices = classifyServices(loaded.services, project, notes);
+  const allBrokers = allServices.filter(({ role }) => role === 'broker');
+  if (allBrokers.length === 0)
     throw new ComposeError((l10n) =>
       l10n.t('{0}: no service is a Kafka or Redpanda broker. Select another file.', files.join(', ')),
     );
-  const { findConfiguredPorts } = await import('../../../analysis/workspace/settingsBundle.ts');
-  const replacement = replaceCluster(allServices, root, notes, findConfiguredPorts(root));
+  const ignoredFiles = await findIgnored(allBrokers.flatMap((broker) => listMountedFiles(broker, project)));
+  const replacement = replaceCluster(
+    allServices,
+    root,
+    notes,
+    bundle.findConfiguredPorts(root),
+    ignoredFiles,
+  );
   const { services, ownServices, disabled, assignForwarders } = replacement;
   const brokers = services.filter(({ role }) => role === 'broker');
   const topics = convertTopics(ownServices, brokers.length, rules, notes);

@@ -2,7 +2,7 @@
 import { unquote } from '../../savedClusters/import/jaas.ts';
 import { isSasl } from './describeAddresses.ts';
 import { harmless } from './harmless.ts';
-import { readMountedFiles } from './mountedFiles.ts';
+import { listMountedFiles, readMountedFile } from './mountedFiles.ts';
 import type { ImportNotes, ProjectFolder } from './projectFolder.ts';
 import { readBrokerListeners } from './serviceListeners.ts';
 import type { ClassifiedService } from './serviceRoles.ts';
@@ -18,11 +18,12 @@ const scramUser = /\[name=([\w.@-]{1,100}),password=([^\]\n]{0,200})\]/g;
 
 /**
  * Returns the passwords by user name. The cluster file is checked in, so it gets only the passwords that are
- * written in a Compose file or a mounted file, and none from `.env` or `env_file`.
+ * written in a Compose file or a mounted file, and none from `.env`, `env_file` or an ignored file.
  */
 export function importSecurity(
   brokers: readonly ClassifiedService[],
   project: ProjectFolder,
+  ignoredFiles: ReadonlySet<string>,
   notes: ImportNotes,
 ): Readonly<Record<string, string>> {
   const [broker] = brokers;
@@ -43,7 +44,7 @@ export function importSecurity(
       ),
     );
   if (saslPorts === '') return {};
-  const logins = brokers.flatMap((service) => listLogins(service, project)).slice(0, maxUsers);
+  const logins = brokers.flatMap((service) => listLogins(service, project, ignoredFiles)).slice(0, maxUsers);
   const users = new Map(logins.filter(([user, password]) => isKnown(user) && isKnown(password)));
   const missing = [...new Set(logins.map(([user]) => user))].filter((user) => !users.has(user));
   const mechanisms = [...broker.configs].filter(([name]) => name.endsWith('sasl.enabled.mechanisms')).join();
@@ -78,16 +79,23 @@ export function importSecurity(
 /** A `$` is a reference that the container resolves. */
 const isKnown = (text: string) => text !== '' && !text.includes(unknownText) && !text.includes('$');
 
-function listLogins(broker: ClassifiedService, project: ProjectFolder): readonly Login[] {
+function listLogins(
+  broker: ClassifiedService,
+  project: ProjectFolder,
+  ignoredFiles: ReadonlySet<string>,
+): readonly Login[] {
   const match = (texts: readonly string[]) =>
     texts.flatMap((text) => [
       ...listJaasLogins(text),
       ...Array.from(text.matchAll(scramUser), ([, user = '', password = '']): Login => [user, password]),
     ]);
   // Commands have the values from `.env` filled in, so only their user names are safe to use.
-  const inCommands = match(broker.commands.flat()).map(([user]): Login => [user, unknownText]);
-  const written = match([...broker.literalEnvironment.values(), ...readMountedFiles(broker, project)]);
-  return [...written, ...inCommands, ...listBitnamiLogins(broker)];
+  const secret = broker.commands.flat();
+  const written = [...broker.literalEnvironment.values()];
+  for (const path of listMountedFiles(broker, project))
+    (ignoredFiles.has(path) ? secret : written).push(readMountedFile(path, project));
+  const withoutPasswords = match(secret).map(([user]): Login => [user, unknownText]);
+  return [...match(written), ...withoutPasswords, ...listBitnamiLogins(broker)];
 }
 
 function listJaasLogins(text: string): readonly Login[] {

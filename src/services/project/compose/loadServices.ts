@@ -27,6 +27,7 @@ const maxExpandedSize = 16 * 1024 * 1024;
 
 /** One definition of a service. Other files and `extends` add further ones. */
 interface Layer {
+  readonly path: string;
   readonly attributes: unknown;
   /** The `environment` attribute, expanded without the values of `.env`. */
   readonly literalEnvironment: unknown;
@@ -46,19 +47,24 @@ export async function loadServices(
   return (await loadProject(project, paths, notes)).services;
 }
 
-/** Like `loadServices`, but also returns the paths of all Compose files that were read. */
+/**
+ * Like `loadServices`, but also returns the paths of all Compose files that were read.
+ * @param findIgnored selects the files whose secrets must stay unknown, like those of `.env`
+ */
 export async function loadProject(
   project: ProjectFolder,
   paths: readonly string[],
   notes: ImportNotes,
+  findIgnored?: (paths: readonly string[]) => Promise<ReadonlySet<string>>,
 ): Promise<{ readonly services: readonly ComposeService[]; readonly paths: readonly string[] }> {
   const loader = new ServiceLoader(await import('yaml'));
   const variables = readEnvFiles(project, findEnvFiles(project, paths), notes);
   loader.loadFiles(paths, { project, notes, folder: dirname(paths[0] ?? ''), variables }, 0);
+  const ignored = await findIgnored?.([...loader.documents.keys()]);
   const services = [...loader.layers].map(([name, layers]) =>
     layers
-      .map(({ attributes, context, literalEnvironment }) =>
-        readService(name, asAttributes(attributes), context, literalEnvironment),
+      .map(({ path, attributes, context, literalEnvironment }) =>
+        readService(name, asAttributes(attributes), context, ignored?.has(path) ? {} : literalEnvironment),
       )
       .reduce(mergeServices),
   );
@@ -136,7 +142,7 @@ class ServiceLoader {
       ...layer,
       attributes: discarded.filter((keys) => keys.length > 0).reduce(omitPath, layer.attributes),
     }));
-    return [...layers, { attributes, literalEnvironment, context }];
+    return [...layers, { path, attributes, literalEnvironment, context }];
   }
 
   #loadBase(reference: unknown, path: string, context: ServiceContext, depth: number): readonly Layer[] {

@@ -38,6 +38,7 @@ export function replaceCluster(
   root: string,
   notes: ImportNotes,
   servicePorts: readonly number[],
+  ignoredFiles: ReadonlySet<string>,
 ): ClusterReplacement {
   // Mounted files have their own read limit, so that they cannot make the import fail.
   const project = new ProjectFolder(root);
@@ -59,7 +60,7 @@ export function replaceCluster(
       : service.ports,
   );
   const pool = new HostPortPool([...servicePorts, ...otherPorts.map(({ published }) => published)]);
-  const users = importSecurity(brokers, new ProjectFolder(root), notes);
+  const users = importSecurity(brokers, new ProjectFolder(root), ignoredFiles, notes);
   const content: ClusterFile = {
     brokers: brokers.length,
     ...describeAddresses(brokers.length, plan, registry, pool),

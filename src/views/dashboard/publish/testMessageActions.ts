@@ -2,7 +2,13 @@
 import { errorMessage } from '../../../base/errors.ts';
 import { keptMessagesPath } from '../../../base/files/projectPaths.ts';
 import type { Localizer } from '../../../base/localizer.ts';
-import { type ProducerText, writeProducerText } from '../../../formats/kafkaFile/producerText.ts';
+import { isCredentialHeader } from '../../../base/settings/credentialNames.ts';
+import { formatLimitedList } from '../../../base/text/formatLimitedList.ts';
+import {
+  type HeaderText,
+  type ProducerText,
+  writeProducerText,
+} from '../../../formats/kafkaFile/producerText.ts';
 import type { SavedMessage } from '../../../formats/messages/shape/declaredPayload.ts';
 import { getDisplayName, getKeptLabel } from '../../../formats/messages/shape/keptMessage.ts';
 import type { ConfirmOptions, DashboardHost } from '../host/dashboardHost.ts';
@@ -30,32 +36,36 @@ export class TestMessageActions {
    * Returns the name of the saved message.
    * @param showConfirmation Replaces the status line about a saved message.
    */
-  async keep(message: ProducerText, showConfirmation?: (text: string) => void): Promise<string | undefined> {
+  async keep(original: ProducerText, showConfirmation?: (text: string) => void): Promise<string | undefined> {
     const { l10n } = this.#host;
+    const { message, notes } = omitCredentials(original, [], l10n);
     const reportError = (error: unknown): void => void this.#host.notify('error', errorMessage(error));
     try {
       const { saved, isNew } = await this.#getFile().add(message);
       const notice = isNew
         ? l10n.t('Saved the test message "{0}" in {1}.', getDisplayName(saved), keptMessagesPath)
         : l10n.t('This message is already saved as "{0}" in {1}.', getDisplayName(saved), keptMessagesPath);
-      if (showConfirmation === undefined) void this.#host.notify('status', notice);
-      else showConfirmation(notice);
+      const text = [notice, ...notes].join(' ');
+      if (showConfirmation !== undefined) showConfirmation(text);
+      else void this.#host.notify(notes.length === 0 ? 'status' : 'warning', text);
       return saved.label;
     } catch (error) {
-      this.#offerSeparateFile(message, errorMessage(error)).catch(reportError);
+      this.#offerSeparateFile(original, errorMessage(error)).catch(reportError);
       return undefined;
     }
   }
 
   /** Returns true if the message was replaced. */
-  update(target: SavedMessage, message: ProducerText): Promise<boolean> {
+  update(target: SavedMessage, original: ProducerText): Promise<boolean> {
     const { l10n } = this.#host;
+    const { message, notes } = omitCredentials(original, target.text.headers, l10n);
     const name = getDisplayName(target);
     const question = l10n.t('Replace the test message "{0}" with the message in the form?', name);
-    const detail = l10n.t(
+    const effect = l10n.t(
       'This replaces its whole block in {0}, including options and comments.',
       target.site.path,
     );
+    const detail = [effect, ...notes].join(' ');
     return this.#confirmEdit({ message: question, detail, actions: [l10n.t('Replace')] }, () =>
       this.#getFile(target.keptFolder).update(target, message),
     );
@@ -137,4 +147,24 @@ export class TestMessageActions {
     if (folder === undefined) throw new Error(l10n.t('Open the folder of your project first.'));
     return new TestMessageFile(folder, l10n);
   }
+}
+
+/**
+ * Removes the headers that may contain a credential, because the file is checked in.
+ * @param written the headers that the user has already written into the block
+ */
+function omitCredentials(message: ProducerText, written: readonly HeaderText[], l10n: Localizer) {
+  const isWritten = ({ key, value }: HeaderText) =>
+    written.some((own) => own.key === key && own.value === value);
+  const omitted = message.headers.filter((header) => isCredentialHeader(header.key) && !isWritten(header));
+  if (omitted.length === 0) return { message, notes: [] };
+  const note = l10n.t(
+    'Headers that may contain a credential are not saved: {0}. To send a test value, add it in the file.',
+    formatLimitedList(
+      omitted.map(({ key }) => key),
+      l10n,
+    ),
+  );
+  const headers = message.headers.filter((header) => !omitted.includes(header));
+  return { message: { ...message, headers }, notes: [note] };
 }

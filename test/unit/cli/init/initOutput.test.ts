@@ -35,9 +35,9 @@ describe('the prompts and output of eddy init', () => {
     assert.match(await initFolder(root, ['--override-only']), /-f a\.prod\.yml/);
   });
 
-  it('recommends a command that keeps the data', async () => {
+  it('recommends a command that keeps the data, and lets a consumer restart quickly', async () => {
     for (const files of [{}, { 'compose.yaml': withApp }])
-      assert.match(await initFolder(createProject(files), []), /^ {2}eddy broker --data-dir \S+$/m);
+      assert.match(await initFolder(createProject(files), []), /^ {2}eddy broker --dev --data-dir \S+$/m);
   });
 
   for (const [broker, isLost] of [
@@ -258,6 +258,13 @@ describe('the prompts and output of eddy init', () => {
         await initFolder(root, [], { code, terminal: reply(text) });
         assert.deepEqual(readTopics(root), topics);
       }
+    });
+
+    it('writes nothing if the scan for --add-topics fails', async () => {
+      const code = { read: async () => ({ ...emptyModel, problem: 'Too slow.' }) };
+      const { root } = createProjectWithCode();
+      await assert.rejects(initFolder(root, ['--add-topics'], { code }), /nothing was written.*Too slow/);
+      assert.throws(() => readTopics(root), /ENOENT/);
     });
 
     it('imports with a warning if the scan fails', async () => {

@@ -285,6 +285,21 @@ describe('the SASL users of an import', () => {
     assert.match(warnings, /\(dan, eve\) will fail/);
   });
 
+  it('copies no password from a mounted file or a Compose file that Git ignores', async () => {
+    const volumes = ['./private/kafka:/etc/kafka', './jaas.conf:/jaas.conf'];
+    const services = { kafka: secured('user_ann="hunter1";', { volumes }) };
+    const files = {
+      'private/kafka/jaas.conf': 'KafkaServer { user_bob="hunter2"; };',
+      'jaas.conf': 'KafkaServer { user_cat="three"; };',
+    };
+    const mounted = await importServices(services, { ...files, 'private/.gitignore': 'kafka/' });
+    assert.deepEqual(mounted.content.users, { ann: 'hunter1', cat: 'three' });
+    assert.match(mounted.warnings, /9093 \(bob\) will fail/);
+    const both = await importServices(services, { ...files, '.gitignore': 'private\n*.yaml' });
+    assert.deepEqual(both.content.users, { cat: 'three' });
+    assert.doesNotMatch(JSON.stringify(both), /hunter/);
+  });
+
   it('copies no password from .env, and names the user whose login fails', async () => {
     const result = await importServices(
       { kafka: secured('user_ann="one" user_bob="$BOB";') },

@@ -94,6 +94,18 @@ describe('TestMessageActions', () => {
       }
     });
 
+  it('omits and names the headers with credentials, unless the user has written them into the block', async () => {
+    const names = ['Authorization', 'X-Api-Key', 'idempotency-key', 'token-type'];
+    const headers = names.map((key) => ({ key, value: 'live' }));
+    assert.match(await keep({ ...order, headers }), /not saved: Authorization, X-Api-Key\./);
+    assert.deepEqual((await getSaved('kept-orders')).text.headers, headers.slice(2));
+    folder.write({ 'test-messages.kafka': 'PRODUCER mine\ntopic: orders\nheaders: jwt=test\n{}' });
+    const own = { key: 'jwt', value: 'test' };
+    const edited = { ...order, headers: [own, { key: 'jwt', value: 'live' }] };
+    await createActions().actions.update(await getSaved('mine'), edited);
+    assert.deepEqual((await getSaved('mine')).text.headers, [own]);
+  });
+
   it('does not write through a symbolic link', async function () {
     requireFeature(this, 'fileLinks');
     folder.write({ 'other.txt': '' });
