@@ -14,6 +14,7 @@ import { closeDialog, openFile, pickLabel } from './commandEffects.ts';
 import { CommandWorkbench } from './commandWorkbench.ts';
 import {
   fillInputBox,
+  learnFrame,
   pickItem,
   repeatUntil,
   runCommand,
@@ -124,7 +125,7 @@ describe('commands with two clusters', () => {
     const { page } = editor;
     await switchTo(embedded);
     await runCommand(page, 'Eddy: Create Topic');
-    await waitForPrompt(`Create Topic on ${embedded}`);
+    await waitForSelection(embedded);
     await switchTo('staging');
     await page.locator('.quick-input-box input').fill('returns');
     await pickItem(page, 'Create Topic', 'returns');
@@ -230,6 +231,31 @@ describe('commands with two clusters', () => {
     await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
     await fillInputBox(page, 'Snapshot name', 'restarted');
     await page.locator('.statusbar-item', { hasText: 'Saved snapshot "restarted"' }).waitFor();
+  });
+
+  it('runs a lesson on the embedded cluster, and keeps a topic that appears during its prompt', async () => {
+    const { page } = editor;
+    const learn = learnFrame(page);
+    const pressUntilPrompt = () =>
+      repeatUntil(
+        page,
+        () => learn.locator('.steps .open').getByRole('button').click(),
+        () => page.locator('.quick-input-title:visible').waitFor({ timeout: 10_000 }),
+      );
+    const create = (topic: string) =>
+      editor.withAdmin((admin) => admin.createTopics({ topics: [{ topic }] }));
+    await runCommand(page, 'Eddy: Open Lessons');
+    await learn.getByRole('button', { name: '10. Topic names' }).click();
+    await learn.getByRole('heading', { name: '10. Topic names' }).waitFor();
+    await switchTo('staging');
+    await pressUntilPrompt();
+    await waitForPrompt(`Create Topic on ${embedded}`);
+    await create('payments');
+    await learn.locator('.steps .done').waitFor();
+    await page.keyboard.press('Escape');
+    await create('shop.payment.event.settled.v1');
+    await learn.getByText('Keep the topic payments').waitFor();
+    assert.ok(!(await stagingAdmin.listTopics()).includes('payments'));
   });
 
   function findNotification(text: string): Locator {

@@ -6,7 +6,6 @@
 import type { ClusterEvent, NodeStatus } from '../../cluster/server/control.ts';
 import type { MessageToSend } from '../../formats/messages/message.ts';
 import type { ClusterSnapshot } from '../../services/clusters/live/clusterSnapshot.ts';
-import type { CommandId } from '../commands/table.ts';
 import type { DashboardViewId } from '../dashboard/dashboardProtocol.ts';
 import type { DashboardViewState } from '../dashboard/dashboardViewState.ts';
 import type { ConsumerProgress } from '../dashboard/groups/practicePool.ts';
@@ -35,6 +34,8 @@ export interface LessonSnapshot {
   readonly consumers: readonly ConsumerProgress[];
   /** The messages per second of each running practice consumer of `learnGroup`. */
   readonly consumerRates: readonly number[];
+  /** The existing topics that the buttons of lessons have created. */
+  readonly ownTopics: readonly string[];
   /** The client IDs of the connected applications. */
   readonly clients: readonly string[];
   /**
@@ -85,8 +86,6 @@ export type StepStatus =
       /** It stays on the screen, so it reports what happened or states something that remains true. */
       readonly text: string;
       readonly parts?: readonly ResultPart[];
-      /** A topic that appeared in this step. It may be an application's, so deleting it is confirmed. */
-      readonly createdTopic?: string;
       readonly linksToChart?: true;
     }
   /** The user did something other than the task. */
@@ -135,6 +134,10 @@ export interface Lesson {
 export interface LessonOperations {
   startCluster(): Promise<unknown>;
   createTopic(): Promise<void>;
+  /** Opens the prompts for a new topic with a suggested name. The new topic belongs to the lessons. */
+  promptForTopic(name: string): Promise<void>;
+  /** Deletes the topic after a confirmation, if it belongs to the lessons. */
+  deleteOwnTopic(name: string): Promise<void>;
   /** Publishes one message to the lesson topic for each order event. */
   publish(orders: readonly OrderEvent[]): Promise<void>;
   startTraffic(): void;
@@ -142,7 +145,10 @@ export interface LessonOperations {
   killConsumer(name: string): Promise<void>;
   changeNode(type: 'killNode' | 'startNode', nodeId: number): Promise<void>;
   show(target: DashboardTarget): Promise<unknown>;
-  runCommand(command: CommandId | 'workbench.action.openSettings', argument?: unknown): Promise<unknown>;
+  runCommand(
+    command: 'eddy.naming.audit' | 'workbench.action.openSettings',
+    argument?: unknown,
+  ): Promise<unknown>;
 }
 
 export interface OrderEvent {

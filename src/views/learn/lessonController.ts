@@ -99,6 +99,7 @@ export class LessonController {
       nodes: embedded.nodes,
       consumers: this.#deps.practice.listConsumers(learnGroup),
       consumerRates: running.map(({ messagesPerSecond }) => messagesPerSecond),
+      ownTopics: this.topics,
       clients: embedded.clients.filter((id) => !isEddyClientId(id)),
       written: this.#written.all,
       shown: { ...this.#deps.shown },
@@ -117,7 +118,7 @@ export class LessonController {
     return this.#doneIds.includes(id);
   }
 
-  /** The existing topics that lessons have created or used. */
+  /** The existing topics that lessons have created. */
   get topics(): readonly string[] {
     return this.#topics.filter(this.#deps.live.cluster?.topics ?? []).map(({ name }) => name);
   }
@@ -145,6 +146,8 @@ export class LessonController {
     const showsPicture =
       this.#run?.lesson.view === lessonViews.picture && this.#deps.shown.view === 'cluster';
     await this.#runAndReport(async () => {
+      // No button may act on another cluster that the user has selected during the lesson.
+      if (button !== 'notice' && !(await this.#selectEmbedded())) return;
       // The user may have scrolled to the timeline, and would miss the effect of the step.
       if (button === 'step' && showsPicture)
         await this.#tools.show({ ...lessonViews.picture, preserveFocus: true });
@@ -170,9 +173,10 @@ export class LessonController {
   async #open(lesson: Lesson): Promise<void> {
     await this.#close();
     await this.#runAndReport(async () => {
-      if (this.#deps.embeddedCluster() === undefined) await this.#tools.startCluster();
+      await this.#selectEmbedded();
       await this.#deps.live.refresh();
-      if (lesson.usesTopic) await this.#prepareTopic();
+      const hasTopic = this.#deps.live.cluster?.topics.some(({ name }) => name === learnTopic);
+      if (lesson.usesTopic && !hasTopic) await this.#tools.createTopic();
       if (this.#needsReset(lesson)) await this.#tools.resetGroup();
       this.#deps.practice.setGroupRate(learnGroup, lesson.consumerRate);
       const connection = this.#deps.connection();
@@ -190,10 +194,10 @@ export class LessonController {
     this.#updatePolling();
   }
 
-  async #prepareTopic(): Promise<void> {
-    const topics = this.#deps.live.cluster?.topics ?? [];
-    if (topics.some(({ name }) => name === learnTopic)) await this.#topics.remember(topics, learnTopic);
-    else await this.#tools.createTopic();
+  /** Starts the embedded cluster if necessary. Returns false if it does not run in this window. */
+  async #selectEmbedded(): Promise<boolean> {
+    if (this.#deps.embeddedCluster() === undefined) await this.#tools.startCluster();
+    return this.#deps.embeddedCluster() !== undefined;
   }
 
   #needsReset({ usesTopic, view }: Lesson): boolean {
@@ -304,8 +308,6 @@ export class LessonController {
       this.#tools.startTraffic();
     }
     const completed = snapshot && run?.update(snapshot, this.#deps.embeddedCluster()?.events.events ?? []);
-    if (completed?.createdTopic !== undefined)
-      void this.#topics.remember(snapshot?.reading.cluster.topics ?? [], completed.createdTopic);
     if (completed && run && run.currentStep === undefined)
       void this.#deps.globalState.update(doneKey, [...new Set([...this.#doneIds, run.lesson.id])]);
     this.#fireChange();

@@ -86,6 +86,23 @@ export class LessonTools implements LessonOperations {
     await this.#deps.topicsChanged();
   }
 
+  async promptForTopic(name: string): Promise<void> {
+    // The command runs on the selected cluster. This connection exists only if that is the embedded one.
+    const { service } = this.#connection;
+    const created = await this.#deps.runCommand('eddy.topic.create', name);
+    if (typeof created === 'string') await this.#topics.remember((await service.metadata()).topics, created);
+  }
+
+  async deleteOwnTopic(name: string): Promise<void> {
+    const { service } = this.#connection;
+    const own = this.#topics.filter((await service.metadata()).topics);
+    await this.#topics.delete(
+      service,
+      own.filter((topic) => topic.name === name),
+    );
+    await this.#deps.topicsChanged();
+  }
+
   async publish(orders: readonly OrderEvent[]): Promise<void> {
     await publishOrders(this.#connection.service, orders);
     this.#topics.addPublished(orders.length);

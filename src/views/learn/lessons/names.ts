@@ -9,7 +9,6 @@ import {
   type LessonSnapshot,
   type LessonStep,
   lessonViews,
-  type StepHistory,
   type StepStatus,
 } from '../lesson.ts';
 
@@ -66,7 +65,7 @@ function goodName(l10n: Localizer, rules: LessonNameRules): LessonStep {
       if (good !== undefined) {
         const text = l10n.t('The name shows who owns the topic and what it contains.');
         const parts = explainSegments(good, rules.getConvention(), l10n);
-        return { kind: 'completed', text, parts, createdTopic: good };
+        return { kind: 'completed', text, parts };
       }
       const [poor] = created;
       const missing =
@@ -80,14 +79,19 @@ function goodName(l10n: Localizer, rules: LessonNameRules): LessonStep {
 
 function deletePoorlyNamed(l10n: Localizer, rules: LessonNameRules): LessonStep {
   return {
-    task: (history) => l10n.t('Delete the topic {0}.', poorlyNamedTopic(history) ?? poorTopic),
-    action: (history) => ({
+    task: ({ start, now }) => {
+      const name = unusedPoorName(start);
+      if (topicNames(now).includes(name) && !now.ownTopics.includes(name))
+        return l10n.t('Keep the topic {0}, because this lesson has not created it.', name);
+      return l10n.t('Delete the topic {0}.', name);
+    },
+    action: ({ start }) => ({
       label: l10n.t('Delete topic'),
-      run: (tools) => tools.runCommand('eddy.topic.delete', { topic: poorlyNamedTopic(history) }),
+      run: (tools) => tools.deleteOwnTopic(unusedPoorName(start)),
     }),
     check: (history): StepStatus => {
-      const name = poorlyNamedTopic(history);
-      if (name !== undefined && topicNames(history.now).includes(name)) {
+      const name = unusedPoorName(history.start);
+      if (history.now.ownTopics.includes(name)) {
         return { kind: 'waiting', missing: l10n.t('The topic {0} still exists.', name) };
       }
       const good = listCreated(history.start, history.before).find(
@@ -101,12 +105,6 @@ function deletePoorlyNamed(l10n: Localizer, rules: LessonNameRules): LessonStep 
 }
 
 const poorTopic = 'payments';
-
-/** Returns the topic from the first step, or undefined if an enforced naming convention rejected it. */
-function poorlyNamedTopic({ start, before }: StepHistory): string | undefined {
-  const name = unusedPoorName(start);
-  return topicNames(before).includes(name) ? name : undefined;
-}
 
 /**
  * Picks a poor topic name that is not in use. The lesson later deletes the topic, so it must not use an
@@ -130,5 +128,5 @@ function topicNames({ reading }: LessonSnapshot): readonly string[] {
 }
 
 function createTopicAction(l10n: Localizer, name: string): LessonAction {
-  return { label: l10n.t('Create topic'), run: (tools) => tools.runCommand('eddy.topic.create', name) };
+  return { label: l10n.t('Create topic'), run: (tools) => tools.promptForTopic(name) };
 }

@@ -34,6 +34,14 @@ export class Learner {
   readonly confirmations: ConfirmOptions[] = [];
   /** The user's response to each confirmation. */
   confirms = false;
+  /** False while the user has selected another cluster. */
+  isEmbeddedSelected = true;
+  /** Replaces the prompts of Create Topic. It returns the name of the topic that the user has created. */
+  promptForTopic = async (name: string): Promise<string | undefined> => {
+    assert.ok(this.isEmbeddedSelected);
+    await this.service.createTopic({ name, partitions: 1, replicationFactor: 1 });
+    return name;
+  };
   readonly #embedded: EmbeddedCluster;
   readonly #directory: string;
   readonly #live: LiveCluster;
@@ -100,12 +108,14 @@ export class Learner {
         this.confirmations.push(options);
         return this.confirms ? options.actions[0] : undefined;
       },
-      connection: () => connection,
-      embeddedCluster: () => embedded.control,
-      startCluster: async () => {},
+      connection: () => (this.isEmbeddedSelected ? connection : undefined),
+      embeddedCluster: () => (this.isEmbeddedSelected ? embedded.control : undefined),
+      startCluster: async () => {
+        this.isEmbeddedSelected = true;
+      },
       shown: this.shown,
       show: async ({ view, topic }) => Object.assign(this.shown, { view, topic }),
-      runCommand: async () => {},
+      runCommand: async (id, name) => id === 'eddy.topic.create' && this.promptForTopic(String(name)),
       now: Date.now,
     });
     this.controller.setVisible(true);

@@ -6,6 +6,7 @@ import { learnGroup, learnTopic } from '../../../../src/views/learn/lesson.ts';
 import { Learner } from './learner.ts';
 
 const invoices = 'billing.invoice.event.sent.v1';
+const goodName = 'shop.payment.event.created.v1';
 
 describe('deleting the topics of the lessons', () => {
   let learner: Learner;
@@ -34,11 +35,11 @@ describe('deleting the topics of the lessons', () => {
     await learner.press(/Publish 12/);
   }
 
-  async function createDuringNamesLesson(): Promise<void> {
+  async function createInNamesLesson(): Promise<void> {
     await learner.open('names');
     await create('payments', 0);
     await learner.result(1, /./);
-    await create(invoices, 7);
+    await learner.press(/Create topic/);
     await learner.result(2, /./);
   }
 
@@ -64,37 +65,52 @@ describe('deleting the topics of the lessons', () => {
     assert.deepEqual([readQuestions(), await exists(learnTopic)], [[`${learnTopic} (messages: 13)`], true]);
   });
 
-  it('confirms a topic that an application created during a lesson', async () => {
-    await createDuringNamesLesson();
-    await remove();
-    assert.deepEqual([readQuestions(), await exists(invoices)], [[`${invoices} (messages: 7)`], true]);
+  it('keeps the topics that an application creates during a lesson, also during its prompt', async () => {
     learner.confirms = true;
+    learner.promptForTopic = async (name) => void (await create(name, 5));
+    await learner.open('names');
+    await learner.press(/Create topic/);
+    await learner.result(1, /./);
+    await create(invoices, 7);
+    await learner.result(3, /./);
+    assert.match(learner.controller.run?.done[2]?.task ?? '', /^Keep the topic payments/);
     await remove();
-    assert.deepEqual([await exists(invoices), await exists('payments')], [false, true]);
+    assert.deepEqual([await exists(invoices), await exists('payments')], [true, true]);
+  });
+
+  it('selects the embedded cluster before a button creates or deletes a topic', async () => {
+    learner.confirms = true;
+    await learner.open('names');
+    for (const [index, label] of [/Create/, /Create/, /Delete/].entries()) {
+      learner.isEmbeddedSelected = false;
+      await learner.press(label);
+      await learner.result(index + 1, /./);
+    }
+    assert.deepEqual([await exists('payments'), learner.controller.topics], [false, [goodName]]);
   });
 
   it('keeps later topics with the same names, and the offsets of an application in the group', async () => {
     await publishInFirstLesson();
-    await createDuringNamesLesson();
-    await deletePracticeTopics(learner.service, [learnTopic, invoices]);
-    for (const name of [learnTopic, invoices]) await create(name, 2);
+    await createInNamesLesson();
+    await deletePracticeTopics(learner.service, [learnTopic, goodName]);
+    for (const name of [learnTopic, goodName, invoices]) await create(name, 2);
     await learner.service.admin.alterGroupOffsets(learnGroup, [{ topic: invoices, partition: 0, offset: 1 }]);
     learner.confirms = true;
     await remove();
     assert.deepEqual(
-      [await exists(learnTopic), await exists(invoices), learner.controller.topics],
+      [await exists(learnTopic), await exists(goodName), learner.controller.topics],
       [true, true, []],
     );
     assert.equal((await learner.readGroup()).partitions[0]?.committed, 1);
   });
 
-  it('opens a lesson on the topic of an earlier release, and confirms its deletion', async () => {
+  it('opens a lesson on a topic that it has not created, and does not delete it', async () => {
     await learner.service.createTopic({ name: learnTopic, partitions: 3, replicationFactor: 3 });
     await fill(learnTopic, 12);
     await learner.open('keys');
-    assert.deepEqual([readQuestions(), learner.controller.topics], [[], [learnTopic]]);
+    assert.deepEqual([readQuestions(), learner.controller.topics], [[], []]);
     await remove();
-    assert.deepEqual([readQuestions(), await exists(learnTopic)], [[`${learnTopic} (messages: 12)`], true]);
+    assert.deepEqual([readQuestions(), await exists(learnTopic)], [[], true]);
   });
 
   it("confirms before it replaces the user's topic that has too few partitions", async () => {

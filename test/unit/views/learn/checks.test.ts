@@ -404,11 +404,15 @@ describe('lesson checks', () => {
     );
   });
 
-  it('never tells the user to delete a topic that existed before the lesson', () => {
+  it('never tells the user to delete a topic that the lesson has not created', () => {
     const lesson = namesLesson(englishLocalizer, lenientRules);
     const start = createHistory([{ otherTopics: ['payments'] }]);
     assert.equal(lesson.steps[0]?.task(start), 'Create a topic with the name payments2.');
-    const later = { ...createHistory([{ otherTopics: ['payments', 'payments2'] }]), start: start.now };
-    assert.equal(lesson.steps[2]?.task(later), 'Delete the topic payments2.');
+    const readLastTask = (...ownTopics: readonly string[]) => {
+      const later = createHistory([{ otherTopics: ['payments', 'payments2'], ownTopics }]);
+      return lesson.steps[2]?.task({ ...later, start: start.now }) ?? '';
+    };
+    assert.equal(readLastTask('payments2'), 'Delete the topic payments2.');
+    assert.match(readLastTask(), /^Keep the topic payments2/);
   });
 });

@@ -36,6 +36,7 @@ export interface SnapshotOptions {
   readonly consumerRates?: readonly number[];
   readonly written?: readonly (Omit<WrittenMessage, 'value' | 'headers'> & Partial<WrittenMessage>)[];
   readonly shown?: LessonSnapshot['shown'];
+  readonly ownTopics?: readonly string[];
   readonly otherTopics?: readonly string[];
 }
 
@@ -81,6 +82,7 @@ export function createSnapshot(options: SnapshotOptions): LessonSnapshot {
     nodes: nodes.map((state, index) => ({ nodeId: index + 1, port: index + 1, state })),
     consumers: options.consumers ?? [],
     consumerRates: options.consumerRates ?? [],
+    ownTopics: options.ownTopics ?? [],
     clients: [],
     written: (options.written ?? []).map((message) => ({ value: '', headers: '', ...message })),
     shown: options.shown ?? {},
