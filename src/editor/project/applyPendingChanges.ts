@@ -18,11 +18,12 @@ import type { ClusterConnection } from '../commands/clusterConnection.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { showDialog, showStatus } from '../common/showNotice.ts';
+import { saveOpenFile } from './projectFolders.ts';
 
 export async function applyPendingChanges(local: LocalCluster, log: vscode.LogOutputChannel): Promise<void> {
   await local.pendingStart;
   const path = findProjectFile(log);
-  await vscode.workspace.textDocuments.find(({ uri, isDirty }) => isDirty && uri.fsPath === path)?.save();
+  await saveOpenFile(path);
   try {
     // The file is read once, so a write during the prompt is not applied.
     const file = path === undefined ? undefined : await loadProjectFile(path);

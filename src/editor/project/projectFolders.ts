@@ -26,3 +26,13 @@ export function findClusterFileFolder(): vscode.WorkspaceFolder | undefined {
 export async function showClusterFile({ uri }: vscode.WorkspaceFolder): Promise<void> {
   await showTextDocument(vscode.Uri.joinPath(uri, clusterFilePath), { preview: false });
 }
+
+/**
+ * Writes the unsaved edits of a file, so that a command reads what the user sees.
+ * @throws {Error} if VS Code cannot save it, for example after a conflicting change on disk
+ */
+export async function saveOpenFile(path: string | undefined): Promise<void> {
+  const document = vscode.workspace.textDocuments.find(({ uri, isDirty }) => isDirty && uri.fsPath === path);
+  if (document === undefined || (await document.save())) return;
+  throw new Error(vscode.l10n.t('{0} has unsaved changes. Save or revert them first.', document.fileName));
+}

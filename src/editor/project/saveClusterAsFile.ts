@@ -7,12 +7,17 @@ import { prefixClusterName } from '../../client/clusterName.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import type { ClusterDescription, DescribedCluster } from '../../services/project/describeAsClusterFile.ts';
-import { mergeDescription } from '../../services/project/mergeDescription.ts';
+import { addSaved, mergeDescription } from '../../services/project/mergeDescription.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { pick } from '../common/quickInputs.ts';
 import { showDialog, showNotice } from '../common/showNotice.ts';
-import { findClusterFileFolder, requireProjectFolders, showClusterFile } from './projectFolders.ts';
+import {
+  findClusterFileFolder,
+  requireProjectFolders,
+  saveOpenFile,
+  showClusterFile,
+} from './projectFolders.ts';
 import { warnOfRegistryLoss } from './warnOfRegistryLoss.ts';
 
 const maxListedOmissions = 2;
@@ -24,26 +29,31 @@ export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalC
   const project = await import('../../services/threads/projectBundle.ts');
   const { profile } = cluster.service;
   const root = folder.uri.fsPath;
+  const path = join(root, clusterFilePath);
+  await saveOpenFile(path);
   const toFiles = (saved: ClusterDescription) =>
     new Map([
       ...saved.files,
       [clusterFilePath, project.formatClusterFile(saved.content, formatNotes(saved))],
     ]);
-  let description = await withViewProgress(() => project.describeAsClusterFile(cluster));
+  const running = await withViewProgress(() => project.describeAsClusterFile(cluster));
+  let description = running;
   const existing = project.findExistingFiles(root, toFiles(description));
   const choice =
     existing.length === 0
       ? 'replace'
       : await promptForExistingFiles(profile, existing, formatNotes(description));
   if (choice === undefined) return;
+  const isEmbedded = local.embedded !== undefined && local.connection?.service === cluster.service;
+  const applied = isEmbedded ? (local.project.file?.content ?? {}) : undefined;
   if (choice === 'merge') {
-    const file = await project.loadCheckedFile(join(root, clusterFilePath), vscode.l10n);
-    const isEmbedded = local.embedded !== undefined && !profile.isRemote;
-    const applied = isEmbedded ? (local.project.file?.content ?? {}) : undefined;
+    const file = await project.loadCheckedFile(path, vscode.l10n);
     const additions = await withViewProgress(() => project.describeAsClusterFile(cluster, file, applied));
     description = mergeDescription(file.content, additions, applied);
   }
   project.writeProjectFiles(root, toFiles(description), vscode.l10n);
+  if (applied !== undefined)
+    await local.project.markApplied({ path, root, content: addSaved(applied, running.content, description) });
   await showClusterFile(folder);
   const { topics = {}, schemas = {} } = description.content;
   const counts = vscode.l10n.t(

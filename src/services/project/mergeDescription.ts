@@ -58,6 +58,22 @@ export function mergeDescription(
   };
 }
 
+/**
+ * Returns the content that counts as applied after a save. It gains only what the cluster has, so the file's
+ * pending edits stay pending.
+ * @param running the description of the cluster alone
+ * @param saved the file that was written. A subject with a note differs from the registry.
+ */
+export function addSaved(applied: ClusterFile, running: ClusterFile, saved: ClusterDescription): ClusterFile {
+  const subjects = Object.entries(saved.content.schemas ?? {}).filter(
+    ([name]) => !saved.notes.some(({ subject }) => subject === name),
+  );
+  const { schemas: _unwritten, topics, ...settings } = running;
+  const content = { ...settings, ...applied, topics: { ...applied.topics, ...topics } };
+  if (subjects.length === 0) return content;
+  return { ...content, schemas: { ...applied.schemas, ...Object.fromEntries(subjects) } };
+}
+
 function mergeTopic(
   { file, cluster, applied }: TopicVersions,
   reportPending: (key: string, clusterValue: string) => void,

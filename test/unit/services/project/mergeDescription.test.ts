@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import type { ClusterFileTopic } from '../../../../src/services/project/clusterFile.ts';
-import { mergeDescription } from '../../../../src/services/project/mergeDescription.ts';
+import { addSaved, mergeDescription } from '../../../../src/services/project/mergeDescription.ts';
 
 describe('merging a description into a cluster file', () => {
   const [a, ab] = ['.eddy/schemas/a/a.avsc', '.eddy/schemas/ab/ab.avsc'];
@@ -28,6 +28,18 @@ describe('merging a description into a cluster file', () => {
       ...settings,
       topics: { orders: { partitions: 6, replicationFactor: 1 }, old: {} },
       schemas: { a, ab },
+    });
+  });
+
+  it('counts what a save has found in the cluster as applied, but no pending edit', () => {
+    const applied = { brokers: 1, topics: { old: {} }, schemas: { ab: 'old.avsc' } };
+    const content = { ...description.content, port: 9500, topics: { orders: { partitions: 9 } } };
+    const saved = { ...description, content, notes: [{ subject: 'ab', text: () => 'differs' }] };
+    assert.deepEqual(addSaved(applied, description.content, saved), {
+      brokers: 1,
+      schemaRegistry: true,
+      topics: { old: {}, ...description.content.topics },
+      schemas: { a, ab: 'old.avsc' },
     });
   });
 
