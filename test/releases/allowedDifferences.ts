@@ -63,4 +63,30 @@ export const allowedDifferences: readonly AllowedDifference[] = [
     today:
       '{"ready":true,"stored":false,"brokers":[{"id":1,"port":9092,"state":"running","isolated":false,"delayMs":0,"faults":[]}],"registry":{"url":"http://127.0.0.1:8081","available":true},"memory":{"logBytes":0,"residentBytes":0,"limitBytes":0,"heldBytes":0,"refusing":false,"rejectionReasons":[]}}\n',
   },
+  {
+    use: 'apply schemas without a registry',
+    command: 'eddy apply --file project.json --yes --format json',
+    changelog: '`apply` exits with 1',
+    today: '{"kind":"createTopic","topic":"typed","configs":{}}\n{"kind":"note","message":"…"}\n[exit 1]\n',
+    advice: /Resolve the notes/,
+  },
+  {
+    use: 'output of init, apply and run',
+    command: "eddy init | mask_text '^  ! \\w+: \\K.*'",
+    changelog: '`init` recommends',
+    today: `Imported compose.yaml (brokers: 1, topics: 1).
+Wrote .eddy/cluster.json and .eddy/compose.override.yaml.
+
+Start the cluster:
+  eddy broker --dev --data-dir .kafka-data
+
+The data of kafka is outside a volume. Starting your services with Eddy replaces that container, and deletes its topics and messages. Export the messages that you need first.
+
+Then start your services in another terminal:
+  docker compose -f compose.yaml -f .eddy/compose.override.yaml up
+
+Warnings (1):
+  ! topics: …
+`,
+  },
 ];

@@ -67,7 +67,7 @@ async function apply(
   const plan = await planClusterFile(file, target);
   const servers = target.service.profile.bootstrapServers.join(',');
   await writeStdout(isJson ? formatJson(plan, seeds) : formatText(plan, seeds, servers));
-  if (plan.changes.length + seeds.length === 0) return 0;
+  if (plan.changes.length + seeds.length === 0) return reportIncomplete(plan);
   try {
     if (seed) await checkSeeds(file, target);
     await validatePlan(plan, target);
@@ -86,7 +86,16 @@ async function apply(
     printError(`note: ${describeMetadataDelay(englishLocalizer)}`);
   if (seed) for (const warning of await seedCluster(file, target)) printError(warning);
   if (!isJson) await writeStdout('Applied the plan.\n');
-  return 0;
+  return reportIncomplete(plan);
+}
+
+/** Returns the exit code. */
+function reportIncomplete({ isIncomplete }: ClusterPlan): number {
+  if (!isIncomplete) return 0;
+  printError(
+    'the cluster still differs from the file. Resolve the notes, or remove those values from the file',
+  );
+  return 1;
 }
 
 /** Prints an error that has a complete message, and returns its exit code. Other errors are thrown again. */

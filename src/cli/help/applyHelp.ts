@@ -17,6 +17,7 @@ ${connectionOptions}
                             EDDY_SCHEMA_REGISTRY_URL or the cluster file
 ${apicurioIdHelp}
 
-Exit codes: 0 success, 1 not confirmed, 2 invalid arguments or an invalid file, 3 a cluster request failed.`,
+Exit codes: 0 success, 1 not confirmed, or a part of the file cannot be applied, 2 invalid arguments or an
+invalid file, 3 a cluster request failed.`,
   examples: ['--seed', '--config client.properties --yes'],
 };

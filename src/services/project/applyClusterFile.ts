@@ -44,7 +44,11 @@ export async function planClusterFile(
     ...(await planSchemas(file, registry, l10n)),
     await planAcls(file.content, service, l10n),
   ];
-  return { changes: plans.flatMap(({ changes }) => changes), notes: plans.flatMap(({ notes }) => notes) };
+  return {
+    changes: plans.flatMap(({ changes }) => changes),
+    notes: plans.flatMap(({ notes }) => notes),
+    isIncomplete: plans.some(({ isIncomplete }) => isIncomplete),
+  };
 }
 
 /**

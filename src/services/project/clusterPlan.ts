@@ -20,6 +20,8 @@ export interface ClusterPlan {
   readonly changes: readonly ClusterChange[];
   /** The differences that cannot be applied, one sentence or two each. */
   readonly notes: readonly string[];
+  /** True if the cluster will lack something that the file declares. A note names it. */
+  readonly isIncomplete?: boolean;
 }
 
 export type ClusterChange =

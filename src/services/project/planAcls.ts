@@ -17,6 +17,7 @@ export async function planAcls(
     return {
       changes: [],
       notes: [l10n.t("The file's ACLs are skipped, because the cluster has no authorizer.")],
+      isIncomplete: true,
     };
   // An ACL on the cluster can remove the caller's permission to create ACLs, so those ACLs come last.
   const ordered = acls.toSorted((a, b) => Number(a.cluster ?? false) - Number(b.cluster ?? false));

@@ -22,7 +22,7 @@ export async function planSchemas(
     const note = l10n.t(
       "The file's schemas and registry settings are skipped, because no schema registry is set.",
     );
-    return [{ changes: [], notes: [note] }];
+    return [{ changes: [], notes: [note], isIncomplete: true }];
   }
   // The levels come first, because they decide whether the registry accepts the schemas.
   const changes = await planLevel(registry, undefined, defaultLevel);
@@ -80,7 +80,10 @@ async function planVersions(
       changes.push({ kind: 'registerSchema', subject, file, version });
     }
   }
-  return { changes, notes: [...skipped.values()] };
+  const isIncomplete = [...subjects.values()].some(({ versions }) =>
+    versions.slice(-1).some((latest) => skipped.has(latest)),
+  );
+  return { changes, notes: [...skipped.values()], isIncomplete };
 }
 
 /**

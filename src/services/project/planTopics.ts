@@ -77,7 +77,7 @@ function planPartitions(
       ),
     );
   }
-  return { changes, notes };
+  return { changes, notes, isIncomplete: notes.length > 0 };
 }
 
 function planConfigs(

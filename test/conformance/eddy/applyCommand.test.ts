@@ -65,6 +65,23 @@ describe('apply', () => {
     );
   });
 
+  it('applies the rest, and exits with 1, if the cluster cannot get all that the file declares', async () => {
+    const client = openClient(clean);
+    const [topic, added] = [await createTestTopic(clean, client, 2), unique('apply')];
+    write('order.avsc', '"string"');
+    for (const [content, output] of [
+      [{ topics: { [topic]: { partitions: 1 }, [added]: {} } }, /cannot remove partitions.*Applied/s],
+      [{ schemas: { 'orders-value': 'order.avsc' } }, /schemas and registry settings are skipped/],
+    ] as const) {
+      const file = write('cluster.json', JSON.stringify(content));
+      const { code, stdout, stderr } = await run(['apply', '--file', file, '--yes']);
+      assert.equal(code, 1);
+      assert.match(stdout, output);
+      assert.match(stderr, /still differs from the file/);
+    }
+    await client.deleteTopics([added]);
+  });
+
   it('exits with 2 for an invalid file, and names the line', async () => {
     const { code, stderr } = await run(['apply', '--file', write('cluster.json', '{\n"topic": {} }')]);
     assert.equal(code, 2);
