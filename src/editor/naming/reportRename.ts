@@ -1,5 +1,6 @@
 /** Shows the one result of a rename. It is a notification only if a step remains for the user. */
 import * as vscode from 'vscode';
+import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import type { Renames } from '../../services/rename/renamePlan.ts';
 import type { CommandCluster } from '../commands/commandCluster.ts';
 import { copyWithStatus, showNotice, showStatus } from '../common/showNotice.ts';
@@ -22,7 +23,11 @@ export async function reportRename(
   const sentences = [result];
   const save = vscode.l10n.t('Save Changed Files');
   const actions = hasUnseenChange ? [save] : [];
-  const create = vscode.l10n.t('Create Topic…');
+  // A topic that is created without the file would lack its configs and subjects.
+  const appliesFile =
+    !cluster.connection?.service.profile.isRemote &&
+    documents.some(({ uri }) => uri.path.endsWith(clusterFilePath));
+  const create = appliesFile ? vscode.l10n.t('Apply Cluster File…') : vscode.l10n.t('Create Topic…');
   if (missing !== undefined) {
     sentences.push(vscode.l10n.t('The topic {0} does not exist yet.', missing.name));
     actions.push(create);
@@ -45,6 +50,7 @@ export async function reportRename(
   }
   if (choice === undefined) return;
   if (choice !== create) return await copyWithStatus(commands.join('\n'));
+  if (appliesFile) return void (await cluster.runCommand('eddy.project.apply'));
   const connection = await cluster.connect();
   if (connection === undefined || missing === undefined) return;
   // A service that restarts with the new name can auto-create the topic while the notification is open.

@@ -7,6 +7,7 @@ import { findConfigList } from '../../formats/naming/configList.ts';
 import { removeFailureSuffix } from '../../formats/naming/derivedTopics.ts';
 import { hasDeadLetterWord } from '../../formats/naming/nameHint.ts';
 import { teamConfigPath } from '../../formats/naming/teamConfig.ts';
+import { isDeclaredSubject, listDeclaredSubjects } from './declaredSubjects.ts';
 import {
   type RenameEdit,
   type RenameFolder,
@@ -44,6 +45,7 @@ export function findNameMatches<File extends RenameText>(
   if (renames.size === 0) return [];
   const knownNames = indexKnownNames(folders, renames);
   const pattern = createNamePattern([...renames.keys()]);
+  const subjects = listDeclaredSubjects(texts);
   const matches: NameMatch<File>[] = [];
   for (const file of texts) {
     const lines = new LineIndex(file.text);
@@ -59,7 +61,7 @@ export function findNameMatches<File extends RenameText>(
       const { line, column } = lines.positionAt(offset);
       const edit = { file, offset, line, column, oldName, newName: renames.get(oldName) ?? oldName };
       const knownName = keptTopics?.get(offset) ?? knownNames.get(`${toFileKey(file)}:${line}:${column}`);
-      const isKnown = knownName === oldName;
+      const isKnown = knownName === oldName || isDeclaredSubject(edit, subjects);
       const kind = isKnown ? 'topic' : classifyText(edit, topics);
       if (kind === undefined) continue;
       regionAt ??= indexTextRegions(file);

@@ -46,6 +46,27 @@ describe('the plan of a rename', () => {
     return { ...result, remaining };
   }
 
+  it('renames the subjects that the cluster file declares, with their references', async () => {
+    const schemas = { 'parcel-sent-value': 'parcel-sent-value.avsc', 'parcel-sent-key': 'key.avsc' };
+    const references = {
+      '.eddy/schemas.json':
+        '{ "topics": [{ "topic": "audit", "value": { "subject": "parcel-sent-value" } }] }',
+      'a.kafka': 'PRODUCER\ntopic: audit\nvalue-schema: parcel-sent-value 2\n{ "id": "parcel-sent-key" }',
+    };
+    const listRenamed = async (files: Texts) =>
+      (await plan({ ...references, ...files })).certain.map(({ file }) => file.path).join();
+    assert.equal(await listRenamed({}), 'send.js');
+    assert.equal(
+      await listRenamed({ '.eddy/cluster.json': JSON.stringify({ schemas }) }),
+      '.eddy/cluster.json,.eddy/cluster.json,.eddy/schemas.json,a.kafka,send.js',
+    );
+    const taken = { ...schemas, [`${newName}-value`]: 'other.avsc' };
+    assert.equal(
+      await listRenamed({ '.eddy/cluster.json': JSON.stringify({ schemas: taken }) }),
+      '.eddy/cluster.json,send.js',
+    );
+  });
+
   it('renames several topics with their dead-letter topics, but no similar topic', async () => {
     const source = producerSource(
       'parcel-sent.DLT',
