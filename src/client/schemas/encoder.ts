@@ -68,6 +68,8 @@ export interface EncoderFailure {
    */
   readonly cause: 'schema' | 'noRegistry' | 'registry' | 'rule';
   readonly message: string;
+  /** True if the registry did not respond, so a later request may succeed. */
+  readonly isUnreachable?: boolean;
   /** Set if registering a schema would fix the failure. */
   readonly toRegister?: { readonly subject: string; readonly file: string | undefined };
 }
@@ -130,7 +132,8 @@ export async function loadEncoder(request: EncoderRequest, context: EncoderConte
   } catch (error) {
     if (!(error instanceof SchemaError || error instanceof RegistryError)) throw error;
     const cause = error instanceof SchemaError ? 'schema' : 'registry';
-    return { failure: { cause, message: error.message }, local: localEncoder };
+    const isUnreachable = error instanceof RegistryError && error.failure === 'unreachable';
+    return { failure: { cause, message: error.message, isUnreachable }, local: localEncoder };
   }
 }
 

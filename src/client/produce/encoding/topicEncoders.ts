@@ -160,6 +160,11 @@ export class TopicEncoders {
     return chooseSchema({ topic, side, subject, applications, own, isEmpty, readFailure, isDenied }, l10n);
   }
 
+  /** Requests the topic's schema again, and returns the failure. It does not change the choice. */
+  async probe(side: RecordSide): Promise<LoadedEncoder['failure']> {
+    return (await this.#load(side, topicSchemaRequest)).failure;
+  }
+
   #load(side: RecordSide, requested: RequestedSchema): Promise<LoadedEncoder> {
     return loadEncoder({ ...requested, topic: this.#target.topic, side }, this.#target);
   }

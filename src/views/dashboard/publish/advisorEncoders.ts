@@ -18,11 +18,14 @@ export class AdvisorEncoders {
   readonly #frame: EncoderFrame;
   readonly #deps: { readonly formSchemas: FormSchemas };
   readonly #cache = new RecentEncoders();
+  /** Limits the rate of requests during an outage. */
+  readonly #probes = new RecentEncoders<LoadedEncoder['failure']>();
   /** The evidence stays until the next suggestion, so that typing reads nothing. */
   readonly #topics = new Map<string, Promise<TopicEncoders>>();
   readonly #registryWatch = new OffsetWatch();
   /** The results of `loadDefault` since the last `clear`. */
   #defaults: { readonly topic: string; readonly side: RecordSide; readonly id: number | undefined }[] = [];
+  #outage: { readonly topic: string; readonly side: RecordSide } | undefined;
 
   constructor(frame: EncoderFrame, dependencies: { readonly formSchemas: FormSchemas }) {
     this.#frame = frame;
@@ -33,6 +36,8 @@ export class AdvisorEncoders {
     this.#cache.clear();
     this.#topics.clear();
     this.#defaults = [];
+    this.#probes.clear();
+    this.#outage = undefined;
   }
 
   load(request: EncoderRequest): Promise<LoadedEncoder> {
@@ -46,13 +51,15 @@ export class AdvisorEncoders {
   async loadDefault(topic: string, side: RecordSide): Promise<PayloadEncoder | undefined> {
     const encoder = await this.choose(topic, side);
     this.#defaults.push({ topic, side, id: encoder?.schema?.id });
+    if (await this.hasRegistryFailure(topic, side)) this.#outage = { topic, side };
     return encoder;
   }
 
-  /** Calls `onChange` if a default schema has changed. Reads the registry only after its topic has grown. */
+  /** Calls `onChange` if a default schema has changed. Reads only in an outage or after `_schemas` grew. */
   async poll(onChange: () => Promise<void>): Promise<void> {
     const { connection, cluster } = this.#frame;
     if (connection?.registry === undefined || this.#defaults.length === 0) return;
+    if (await this.#hasRecovered()) return await onChange();
     if (!cluster?.topics.some(({ name }) => name === schemasTopic)) return;
     await this.#registryWatch.poll(connection.service, schemasTopic, async () => {
       this.#cache.clear();
@@ -64,15 +71,35 @@ export class AdvisorEncoders {
     });
   }
 
+  /** Returns true if the side's schema is unknown, because the registry has failed. */
+  async hasRegistryFailure(topic: string, side: RecordSide): Promise<boolean> {
+    return (await this.#chooseWithConflict(topic, side))?.conflict?.code === 'registryFailure';
+  }
+
   /** Returns the encoder of a side without a format. The form shows a conflict elsewhere. */
   async choose(topic: string, side: RecordSide): Promise<PayloadEncoder | undefined> {
+    const encoder = await this.#chooseWithConflict(topic, side);
+    return encoder?.conflict === undefined ? encoder : undefined;
+  }
+
+  /** Returns true once if the registry responds again after `loadDefault` has met an outage. */
+  async #hasRecovered(): Promise<boolean> {
+    const outage = this.#outage;
+    if (outage === undefined) return false;
+    const probe = async () => (await this.#topics.get(outage.topic))?.probe(outage.side);
+    const failure = await this.#probes.get(outage, this.#frame.now(), () => inBackground(probe));
+    if (failure?.isUnreachable || this.#outage !== outage) return false;
+    this.#outage = undefined;
+    return failure?.cause !== 'registry';
+  }
+
+  async #chooseWithConflict(topic: string, side: RecordSide): Promise<PayloadEncoder | undefined> {
     const { service, registry } = this.#frame.connection ?? {};
     // Without a registry, the recent messages cannot select a schema.
     const opened =
       this.#topics.get(topic) ??
       this.#deps.formSchemas.openTopic({ service: registry && service, registry, topic });
     this.#topics.set(topic, opened);
-    const encoder = await inBackground(async () => (await opened).choose(side));
-    return encoder?.conflict === undefined ? encoder : undefined;
+    return await inBackground(async () => (await opened).choose(side));
   }
 }

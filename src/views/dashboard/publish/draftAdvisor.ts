@@ -340,10 +340,16 @@ export class DraftAdvisor {
   async #loadShape({ service }: SessionConnection, topic: string): Promise<TopicShape | undefined> {
     const { decoder } = await this.#deps.createDecoder(topic);
     // On the example's topic, Eddy's traffic replaces the application.
-    return await loadTopicShape(service, topic, decoder, {
+    const shape = await loadTopicShape(service, topic, decoder, {
       avoidsFailed: true,
       includesOwn: this.#deps.isExampleTopic(topic),
     });
+    // Messages that only the registry can decode are no model. Without a shape, the form shows the failure.
+    for (const side of ['key', 'value'] as const) {
+      const isUndecoded = shape?.example[`${side}Format`] === 'string(base64)';
+      if (isUndecoded && (await this.#encoders.hasRegistryFailure(topic, side))) return undefined;
+    }
+    return shape;
   }
 
   /** The topic's earlier types stay in use until the new ones have been read. */
