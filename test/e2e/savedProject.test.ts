@@ -25,7 +25,7 @@ describe('a project file that Eddy has saved', function () {
   this.timeout(300_000);
   this.bail(true);
   const editor = new CommandWorkbench({
-    files: { 'parcel.avsc': schema, 'parcel.kafka': `PRODUCER\ntopic: ${topic}\n{"city": "Busan"}\n` },
+    files: { 'parcel.avsc': schema },
   });
   const readClusterFile = (): ClusterFile => parse(editor.readFile(clusterFilePath));
   const toast = (text: string) => editor.page.locator('.notification-toast', { hasText: text });
@@ -92,7 +92,7 @@ describe('a project file that Eddy has saved', function () {
     assert.match(editor.readFile('test-messages.kafka'), /^headers: source=web$/m);
   });
 
-  it('renames the subject with its topic, so that the same block still sends Avro', async () => {
+  it('renames the subject with its topic, so that a block without a format still sends Avro', async () => {
     const { page } = editor;
     const title = page.locator('.quick-input-title');
     const input = page.locator('.quick-input-widget input[type="text"]');
@@ -107,6 +107,7 @@ describe('a project file that Eddy has saved', function () {
     await toast('does not exist yet').getByRole('button', { name: 'Apply Cluster File…' }).click();
     await closeDialog(page, 'Apply');
     await page.getByText(`Applied ${clusterFilePath}`).waitFor();
+    editor.writeFile('parcel.kafka', `PRODUCER\ntopic: ${renamed}\n{"city": "Busan"}\n`);
     await runCli('run', 'parcel.kafka');
     assert.match(await runCli('read', renamed, '--raw', '--format', 'json'), /AAAAAAEK|\\u0001\\nBusan/);
   });

@@ -51,15 +51,14 @@ export class AdvisorEncoders {
   async loadDefault(topic: string, side: RecordSide): Promise<PayloadEncoder | undefined> {
     const encoder = await this.choose(topic, side);
     this.#defaults.push({ topic, side, id: encoder?.schema?.id });
-    if (await this.hasRegistryFailure(topic, side)) this.#outage = { topic, side };
     return encoder;
   }
 
   /** Calls `onChange` if a default schema has changed. Reads only in an outage or after `_schemas` grew. */
   async poll(onChange: () => Promise<void>): Promise<void> {
+    if (await this.#hasRecovered()) return await onChange();
     const { connection, cluster } = this.#frame;
     if (connection?.registry === undefined || this.#defaults.length === 0) return;
-    if (await this.#hasRecovered()) return await onChange();
     if (!cluster?.topics.some(({ name }) => name === schemasTopic)) return;
     await this.#registryWatch.poll(connection.service, schemasTopic, async () => {
       this.#cache.clear();
@@ -71,9 +70,11 @@ export class AdvisorEncoders {
     });
   }
 
-  /** Returns true if the side's schema is unknown, because the registry has failed. */
+  /** Returns true if the side's schema is unknown after a registry failure. `poll` reports the end. */
   async hasRegistryFailure(topic: string, side: RecordSide): Promise<boolean> {
-    return (await this.#chooseWithConflict(topic, side))?.conflict?.code === 'registryFailure';
+    const hasFailed = (await this.#chooseWithConflict(topic, side))?.conflict?.code === 'registryFailure';
+    if (hasFailed) this.#outage = { topic, side };
+    return hasFailed;
   }
 
   /** Returns the encoder of a side without a format. The form shows a conflict elsewhere. */
@@ -82,7 +83,7 @@ export class AdvisorEncoders {
     return encoder?.conflict === undefined ? encoder : undefined;
   }
 
-  /** Returns true once if the registry responds again after `loadDefault` has met an outage. */
+  /** Returns true once if the registry responds again after an outage. */
   async #hasRecovered(): Promise<boolean> {
     const outage = this.#outage;
     if (outage === undefined) return false;

@@ -19,7 +19,7 @@ describe('AdvisorEncoders during a registry failure', () => {
     };
     const frame = { connection: { ...new FakeCluster().connection, registry }, now: () => state.nowMs };
     const encoders = new AdvisorEncoders(frame as never, { formSchemas: formSchemas(registry) });
-    assert.equal(await encoders.loadDefault('orders', 'value'), undefined);
+    assert.ok(await encoders.hasRegistryFailure('orders', 'value'));
     const pollAfter = async (elapsedMs: number): Promise<void> => {
       state.nowMs += elapsedMs;
       await encoders.poll(async () => void state.changeCount++);
