@@ -134,7 +134,7 @@ describe('producer diagnostics', () => {
     ]);
     assert.deepEqual(
       summary(...producer, '-- @partition: 2', '-- @timestamp: 0', '-- @expect x', '-- @todo', 'v'),
-      ['error pragma "expect"', 'warning pragma "todo"'],
+      ['error pragma "expect"', 'warning pragma-unknown "todo"'],
     );
   });
 });
