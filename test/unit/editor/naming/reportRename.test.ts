@@ -8,7 +8,7 @@ const { reportRename } = await import('../../../../src/editor/naming/reportRenam
 
 describe('reportRename', () => {
   const renames = new Map([['old', 'new']]);
-  const saved = { isDirty: false } as TextDocument;
+  const saved = { isDirty: false, uri: { path: '/shop/app.ts' } } as TextDocument;
   let requests: unknown[][];
   let command: Disposable;
 
@@ -33,7 +33,7 @@ describe('reportRename', () => {
       },
       topic: (name: string) => (names.includes(name) ? { partitions: [0, 1] } : undefined),
     };
-    const connection = { signal: new AbortController().signal };
+    const connection = { signal: new AbortController().signal, service: { profile: {} } };
     const cluster = {
       connection,
       connect: async () => (isLeft ? undefined : connection),
@@ -79,6 +79,14 @@ describe('reportRename', () => {
   it('opens Create Topic with the partition count of the old topic', async () => {
     await reportRename(createSources([]), renames, [saved], []);
     assert.deepEqual(requests, [['new', 2]]);
+  });
+
+  it('offers to apply a changed cluster file, which also has the subjects of the topic', async () => {
+    user.selects = 'Apply Cluster File…';
+    const apply = commands.registerCommand('eddy.project.apply', () => requests.push(['apply']));
+    const clusterFile = { ...saved, uri: { path: '/shop/.eddy/cluster.json' } } as TextDocument;
+    await reportRename(createSources([]), renames, [saved, clusterFile], []).finally(() => apply.dispose());
+    assert.deepEqual(requests, [['apply']]);
   });
 
   it('does not open Create Topic after a switch of the cluster', async () => {
