@@ -72,9 +72,7 @@ export class AdvisorEncoders {
 
   /** Returns true if the side's schema is unknown after a registry failure. `poll` reports the end. */
   async hasRegistryFailure(topic: string, side: RecordSide): Promise<boolean> {
-    const hasFailed = (await this.#chooseWithConflict(topic, side))?.conflict?.code === 'registryFailure';
-    if (hasFailed) this.#outage = { topic, side };
-    return hasFailed;
+    return (await this.#chooseWithConflict(topic, side))?.conflict?.code === 'registryFailure';
   }
 
   /** Returns the encoder of a side without a format. The form shows a conflict elsewhere. */
@@ -101,6 +99,8 @@ export class AdvisorEncoders {
       this.#topics.get(topic) ??
       this.#deps.formSchemas.openTopic({ service: registry && service, registry, topic });
     this.#topics.set(topic, opened);
-    return await inBackground(async () => (await opened).choose(side));
+    const encoder = await inBackground(async () => (await opened).choose(side));
+    if (encoder?.conflict?.code === 'registryFailure') this.#outage = { topic, side };
+    return encoder;
   }
 }
