@@ -44,11 +44,10 @@ export async function planClusterFile(
     ...(await planSchemas(file, registry, l10n)),
     await planAcls(file.content, service, l10n),
   ];
-  return {
-    changes: plans.flatMap(({ changes }) => changes),
-    notes: plans.flatMap(({ notes }) => notes),
-    isIncomplete: plans.some(({ isIncomplete }) => isIncomplete),
-  };
+  const changes = plans.flatMap((plan) => plan.changes);
+  const notes = plans.flatMap((plan) => plan.notes);
+  const isIncomplete = plans.some((plan) => plan.isIncomplete);
+  return isIncomplete ? { changes, notes, isIncomplete } : { changes, notes };
 }
 
 /**

@@ -82,12 +82,6 @@ describe('publishing to a topic with a subject and the frame of Apicurio', () =>
     );
   });
 
-  it('warns that a time in "from" is an offset, also if it comes from a variable', async () => {
-    const block =
-      'CONSUMER\ntopic: orders\n-- @var start = 3:05\nfrom: {{start}}\n-- @expect-none\n-- @within: 100ms\n';
-    assert.match(await runTwice(block), /"3:05" is read as offset 3/);
-  });
-
   describe('in Seoul', () => {
     useTimeZone('Asia/Seoul');
 

@@ -147,7 +147,7 @@ describe('a cluster file', () => {
       'set configs of topic a (retention.ms: 1000 -> 2000)',
     ]);
     assert.match(notes.join('\n'), /^Topic b has 3 partitions.*\nTopic b has the replication factor 1/);
-    assert.deepEqual(await plan(content), { changes: [], notes });
+    assert.deepEqual(await plan(content), { changes: [], notes, isIncomplete: true });
     assert.deepEqual(await plan({ topics: { c: {} } }), emptyPlan);
   });
 
