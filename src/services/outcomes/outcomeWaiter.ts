@@ -123,8 +123,9 @@ export class OutcomeWaiter {
       .filter((group) => isJoining(group) && !readsTopic(group, this.#topic))
       .map(({ groupId }) => groupId);
     const found = [...[...running, ...stoppedGroups].map(({ groupId }) => groupId), ...joiningGroups];
-    const { deadLetter } = progress;
+    const { deadLetter, hasUnreadCopy } = progress;
     const isRetrying = deadLetter !== undefined && groups.some((group) => isRetryPending(group, deadLetter));
+    const awaitsCopy = isRetrying || (deadLetter !== undefined && hasUnreadCopy === true);
     return {
       ...progress,
       groups: running,
@@ -134,7 +135,7 @@ export class OutcomeWaiter {
       missingGroups: this.#selected.filter((groupId) => !found.includes(groupId)),
       joiningGroups,
       completeness: this.#completeness,
-      isSettled: running.every(hasSettled) && joiningGroups.length === 0 && !isRetrying,
+      isSettled: running.every(hasSettled) && joiningGroups.length === 0 && !awaitsCopy,
     };
   }
 

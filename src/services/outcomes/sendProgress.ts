@@ -15,6 +15,8 @@ export interface SendProgress {
   readonly deadLetter?: PartitionOffset | undefined;
   /** The topics that can receive the dead letters of these messages. */
   readonly failureTopics?: readonly string[];
+  /** True while one of these topics has a new message that the cluster could not read yet. */
+  readonly hasUnreadCopy?: boolean;
   /** False after the time limit. The groups then show their last observed state. */
   readonly isFollowed: boolean;
 }

@@ -51,6 +51,8 @@ interface TrackedSend {
   failureTopics: readonly string[];
   /** A copy with an unknown original that appeared while a group may have been handling the messages. */
   unlinkedCopy?: PartitionOffset | undefined;
+  /** A copy from that time whose original the cluster can still find. */
+  unreadCopy?: PartitionOffset | undefined;
   /** The time at which all groups were first seen to have finished. */
   finishedAt?: number | undefined;
   omittedGroups: number;
@@ -81,6 +83,7 @@ export class SendTracker {
         omittedGroups: send.omittedGroups,
         ...describeUnattributedCopy(send.samples, [...send.groups.keys()], findDoubt(send), this.#host.l10n),
         failureTopics: send.failureTopics,
+        hasUnreadCopy: send.unreadCopy !== undefined,
         isFollowed: this.#isFollowed(send),
       }));
   }
@@ -341,15 +344,20 @@ function applyFailures(send: TrackedSend, { topics }: FailureOverview): void {
     .flatMap(({ unlinked }) => unlinked ?? [])
     .filter(({ at }) => at >= messages.startedAt);
   // A consumer that does not wait for its producer can commit just before its dead letter arrives.
-  const copy = copies.find(({ at }) => at <= finishedAt + historyResolutionMs);
+  const latestAt = finishedAt + historyResolutionMs;
+  const copy = copies.find(({ at }) => at <= latestAt);
+  send.unreadCopy = relevant
+    .flatMap(({ unread }) => unread)
+    .find(({ at, oldestAt }) => at >= messages.startedAt && oldestAt <= latestAt);
   send.failureTopics = relevant.map(({ topic }) => topic);
   // The cluster reports only the newest copy of a topic, which can hide an earlier one.
   if (copy !== undefined || copies.length === 0) send.unlinkedCopy = copy;
 }
 
-/** Returns the unlinked copy if a group can have written it, and has no known copy. */
-function findDoubt({ groups, unlinkedCopy }: TrackedSend): PartitionOffset | undefined {
-  return [...groups.values()].some(({ copy }) => copy === undefined) ? unlinkedCopy : undefined;
+/** Returns a copy without a known original if a group can have written it, and has no known copy. */
+function findDoubt({ groups, unlinkedCopy, unreadCopy }: TrackedSend): PartitionOffset | undefined {
+  if ([...groups.values()].every(({ copy }) => copy !== undefined)) return undefined;
+  return unlinkedCopy ?? unreadCopy;
 }
 
 function hasOtherLine({ groups }: TrackedSend, groupId: string, state: MessageProgress['state']): boolean {

@@ -192,6 +192,26 @@ describe('publish --wait', () => {
     assert.equal(code, 1);
   });
 
+  it("waits for a dead letter that is behind another producer's open transaction", async function () {
+    if (!isEddy()) this.skip();
+    const topic = await createTopic(clean);
+    const { groupId } = await consumeWithDeadLetters(topic);
+    const other = await connectProducer(clean, { transactionalId: unique('other'), idempotent: true });
+    const transaction = await other.transaction();
+    await transaction.send({ topic: `${topic}-dlt`, messages: [{ value: 'other' }] });
+    const good = await publish(topic, 'good\n');
+    const hidden = await publish(topic, 'bad\n', '--timeout', '2s');
+    assert.deepEqual([good.code, hidden.code], [0, 1]);
+    assert.match(hidden.stdout, /^Outcome unknown: .*\n.* --from 1 /m);
+    const revealed = publish(topic, 'bad\n', '--timeout', '1h');
+    await eventually('the commit', async () => {
+      const { partitions } = await openClient(clean).describeGroup(groupId);
+      return partitions[0]?.committed === 3 || undefined;
+    });
+    await transaction.abort();
+    assert.equal(outputLines(await revealed)[1], `${groupId} failed: no stock`);
+  });
+
   it('finds one failure in the middle of a large input', async function () {
     if (!isEddy()) this.skip();
     const topic = await createTopic(clean, 3);

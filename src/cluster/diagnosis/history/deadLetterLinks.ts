@@ -41,14 +41,28 @@ export interface DeadLetterLinks {
   readonly possibleDeadLetter?: (TopicPartition & { readonly offset: number }) | undefined;
 }
 
+/** A message of an application in a retry or dead-letter topic. */
+export interface TimedCopy extends TopicPartition {
+  readonly offset: number;
+  /** The wall time of its append. */
+  readonly at: number;
+}
+
+/** The newest message of a partition that the index has not read yet, as behind an open transaction. */
+export interface UnreadCopy extends TimedCopy {
+  /** The time of the partition's oldest unread message, or 0 if it is unknown. */
+  readonly oldestAt: number;
+}
+
 /** A retry or dead-letter topic, according to its name or to the headers of its messages. */
 export interface FailureTopic {
   readonly topic: string;
   /** The topic that it is named after. */
   readonly owner: string | undefined;
   readonly hasDeadLetters: boolean;
-  /** The newest message of an application whose original is unknown, with the time of its append. */
-  readonly unlinked: (TopicPartition & { readonly offset: number; readonly at: number }) | undefined;
+  /** The newest message whose original is unknown. */
+  readonly unlinked: TimedCopy | undefined;
+  readonly unread: readonly UnreadCopy[];
 }
 
 export interface FailureOverview {

@@ -3,7 +3,6 @@
  * so producing costs nothing extra, and the links survive a restart of the cluster.
  */
 
-import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import { addTo } from '../../../base/collections/multimap.ts';
 import { partitionPoint } from '../../../base/collections/partitionPoint.ts';
 import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
@@ -24,6 +23,7 @@ import {
   maxLinksPerMessage,
 } from '../../diagnosis/history/deadLetterLinks.ts';
 import type { MessagePosition } from '../control.ts';
+import { CopyTimes, formatPosition } from './copyTimes.ts';
 import type { GroupMonitor } from './groupMonitor.ts';
 import { findTopicOwners, OriginalFinder } from './originalFinder.ts';
 import { pairInOrder } from './pairInOrder.ts';
@@ -84,8 +84,7 @@ export class DeadLetterIndex {
   /** The originals whose position has a later message, in a recreated topic. Finding one needs decoding. */
   readonly #replaced = new WeakSet<FailureOrigin>();
   readonly #checks = new WeakMap<FailureOrigin, OriginalCheck>();
-  /** The wall times of the newest copies, by position. A producer can set any timestamp. */
-  readonly #appendTimes = new BoundedMap<string, number>(maxDeadLetters);
+  readonly #times = new CopyTimes(maxDeadLetters);
   /** The copies that the current request has found. */
   #newCopies: MessagePosition[] = [];
   #budget = new ScanBudget();
@@ -99,10 +98,8 @@ export class DeadLetterIndex {
   }
 
   /** Call it for each batch of an application. */
-  addAppend({ topic, partition, firstOffset, lastOffset }: AppendedBatch): void {
-    if (!isFailureName(topic)) return;
-    for (let offset = Math.max(firstOffset, lastOffset - maxDeadLetters); offset <= lastOffset; offset++)
-      this.#appendTimes.set(formatPosition({ topic, partition, offset }), Date.now());
+  addAppend(batch: AppendedBatch): void {
+    if (isFailureName(batch.topic)) this.#times.add(batch);
   }
 
   read(): DeadLetterView {
@@ -165,12 +162,12 @@ export class DeadLetterIndex {
     const { deliveries, clock } = this.#groups;
     const owners = this.#newCopies.length === 0 ? undefined : findTopicOwners(this.#inspector);
     for (const copy of this.#newCopies.splice(0)) {
-      const at = this.#getAppendTime(copy);
+      const at = this.#times.get(copy);
       const [original, other] = letters.get(formatPosition(copy))?.originals ?? [];
       const topic = original?.topic ?? owners?.get(copy.topic)?.owner;
       if (at === 0 || topic === undefined || other !== undefined) continue;
       const pairs = (original && findPairs(original)) ?? [];
-      if (pairs.every(({ letter }) => this.#getAppendTime(letter.link) >= at))
+      if (pairs.every(({ letter }) => this.#times.get(letter.link) >= at))
         deliveries.addCopy(topic, original, (time) => clock.convert(time) - at);
     }
   }
@@ -185,9 +182,13 @@ export class DeadLetterIndex {
       .flatMap(listUnmatched)
       .concat(ambiguous)
       .map(({ topic, partition, offset }) => ({ topic, partition, offset }))
-      .map((copy) => ({ ...copy, at: this.#getAppendTime(copy) }))
+      .map((copy) => ({ ...copy, at: this.#times.get(copy) }))
       .sort((a, b) => a.at - b.at);
     const newest = new Map(unlinked.map((copy) => [copy.topic, copy]));
+    const unread = this.#times
+      .listUnread((name) => this.#scans.get(name)?.until ?? 0)
+      // The topic can have been recreated.
+      .filter((copy) => copy.offset < (this.#inspector.findLeader(copy)?.highWatermark ?? Infinity));
     const topics = this.#inspector
       .listTopics()
       .filter(({ name }) => isFailureName(name) || withDeadLetters.has(name))
@@ -196,13 +197,9 @@ export class DeadLetterIndex {
         owner: owners.get(name)?.owner,
         hasDeadLetters: withDeadLetters.has(name),
         unlinked: newest.get(name),
+        unread: unread.filter(({ topic }) => topic === name),
       }));
     return { topics, earlyCommitters: [...this.#groups.deliveries.earlyCommitters.keys()] };
-  }
-
-  /** Returns 0 for an old copy, and for one that Eddy has published. */
-  #getAppendTime(copy: MessagePosition): number {
-    return this.#appendTimes.get(formatPosition(copy)) ?? 0;
   }
 
   #linkOriginal(letter: Letter | undefined): DeadLetterLinks {
@@ -261,7 +258,7 @@ export class DeadLetterIndex {
         if (letter === 'gap' || letter?.isPartial) missedUntil = record.offset + 1;
         const position = { ...partition, offset: record.offset };
         if (typeof letter === 'object') scan.letters.push(letter);
-        else if (this.#getAppendTime(position) > 0) scan.unmatched = position;
+        else if (this.#times.get(position) > 0) scan.unmatched = position;
         this.#newCopies.push(position);
         scan.hasFailures ||= letter !== undefined;
         if (!scan.hasFailures) break;
@@ -343,10 +340,6 @@ function listUnmatched({ unmatched, letters: [oldest], completeFrom }: Scan): re
 
 function isFailureName(topic: string): boolean {
   return isDeadLetterName(topic) || isRetryName(topic);
-}
-
-function formatPosition(position: MessagePosition): string {
-  return `${formatPartition(position)} ${position.offset}`;
 }
 
 function getWeight({ originals, link: { group = '', reason = '' } }: Letter): number {

@@ -458,7 +458,10 @@ describe('A copy without a known original', () => {
   /** Returns the offset of the copy that makes the outcome unknown. */
   async function findDoubtAt(timeMs: number, at: number, owner?: string): Promise<number | undefined> {
     const unlinked = { topic: 'dlq', partition: 0, offset: at, at };
-    failures = { ...failures, topics: [{ topic: 'dlq', owner, hasDeadLetters: false, unlinked }] };
+    failures = {
+      ...failures,
+      topics: [{ topic: 'dlq', owner, hasDeadLetters: false, unlinked, unread: [] }],
+    };
     await progressAt(timeMs);
     return tracker.progress[0]?.deadLetter?.offset;
   }
@@ -477,6 +480,22 @@ describe('A copy without a known original', () => {
     assert.equal(await findDoubtAt(9_000, 1_501), undefined);
     assert.equal(await findDoubtAt(9_000, 1_500), 1_500);
     assert.equal(await findDoubtAt(9_000, 8_000), 1_500);
+  });
+
+  it('counts while it is unread, unless all unread copies are too old or too new', async () => {
+    const isInDoubt = async (...times: readonly (readonly [oldestAt: number, at: number])[]) => {
+      const unread = times.map(([oldestAt, at]) => ({ topic: 'dlq', partition: 0, offset: 0, at, oldestAt }));
+      const dlq = { topic: 'dlq', owner: topic, hasDeadLetters: false, unlinked: undefined, unread };
+      failures = { ...failures, topics: [dlq] };
+      await progressAt(9_000);
+      return tracker.progress[0]?.deadLetter !== undefined;
+    };
+    service.committed = 3;
+    await progressAt(1_000);
+    assert.equal(await isInDoubt([-5, 0]), true);
+    assert.equal(await isInDoubt([-5, -1], [1_501, 8_000]), false);
+    assert.equal(await isInDoubt([1_500, 8_000]), true);
+    assert.equal(await isInDoubt(), false);
   });
 
   it('counts if a group has appeared and committed between two updates', async () => {
