@@ -2,7 +2,7 @@
  * Reads what happened to messages, from any cluster. An Eddy cluster reports its history. For another
  * cluster, the result contains only what the committed offsets prove.
  */
-import type { FailureOverview } from '../../cluster/diagnosis/history/deadLetterLinks.ts';
+import type { FailureOverview, FailureTopic } from '../../cluster/diagnosis/history/deadLetterLinks.ts';
 import type { MessageHistory, PartitionExceptions } from '../../cluster/diagnosis/history/messageHistory.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { ExpiringCache } from '../auth/expiringCache.ts';
@@ -86,18 +86,32 @@ export class HistoryReader {
   }
 
   /**
-   * The result is empty if the cluster does not report its history.
+   * The times refer to this machine's clock. The result is empty if the cluster does not report its history.
    * @throws {KafkaError} if the cluster does not respond
    */
   async readFailures(): Promise<FailureOverview> {
+    const requestedAt = Date.now();
     const response = await queryEddy(this.#service, { type: 'readFailures' }, 'failures').catch(
       (error: unknown) => {
         // A cluster of 0.15.0 or earlier rejects the request.
         if (!(error instanceof KafkaError) || error.name !== 'INVALID_REQUEST') throw error;
       },
     );
-    return response?.overview ?? { topics: [], earlyCommitters: [] };
+    if (response === undefined) return { topics: [], earlyCommitters: [] };
+    const { overview, now } = response;
+    const receivedAt = Date.now();
+    if (now >= requestedAt && now <= receivedAt) return overview;
+    // The clocks differ. The converted time can be too late, but never so early that it precedes the send.
+    return { ...overview, topics: overview.topics.map((topic) => shiftTimes(topic, receivedAt - now)) };
   }
+}
+
+function shiftTimes({ unlinked, unread, ...topic }: FailureTopic, shiftMs: number): FailureTopic {
+  return {
+    ...topic,
+    unlinked: unlinked && { ...unlinked, at: unlinked.at + shiftMs },
+    unread: unread.map((copy) => ({ ...copy, at: copy.at + shiftMs, oldestAt: copy.oldestAt + shiftMs })),
+  };
 }
 
 function comparePositions(a: PartitionOffset, b: PartitionOffset): number {

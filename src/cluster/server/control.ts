@@ -289,7 +289,8 @@ export type ClusterResponse =
   | { readonly type: 'history'; readonly histories: readonly MessageHistory[] }
   /** Omits the partitions that are known to have no exceptional message. */
   | { readonly type: 'exceptions'; readonly partitions: readonly PartitionExceptions[] }
-  | { readonly type: 'failures'; readonly overview: FailureOverview }
+  /** `now` is the wall time of the cluster's machine. */
+  | { readonly type: 'failures'; readonly overview: FailureOverview; readonly now: number }
   | { readonly type: 'diagnosis'; readonly report: DiagnosisReport }
   | { readonly type: 'clients'; readonly list: ClientList }
   /** The client ID for each requested position. */

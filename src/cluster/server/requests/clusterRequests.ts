@@ -44,7 +44,7 @@ export async function handleClusterRequest(
     case 'readHistory':
       return { type: 'history', histories: monitor.readHistory(request.partitions) };
     case 'readFailures':
-      return { type: 'failures', overview: monitor.readFailures() };
+      return { type: 'failures', overview: monitor.readFailures(), now: Date.now() };
     case 'listExceptions':
       return { type: 'exceptions', partitions: monitor.listExceptions(request.topics) };
     case 'diagnose':

@@ -49,6 +49,21 @@ describe('HistoryReader', () => {
     );
   });
 
+  for (const skewMs of [-3_600_000, 0, 3_600_000])
+    it(`converts the times of copies from a clock that differs by ${skewMs} ms`, async () => {
+      const startedAt = Date.now();
+      const reader = connect(() => {
+        const now = Date.now() + skewMs;
+        const unlinked = { ...toPosition(0), at: now };
+        const unread = [{ ...unlinked, oldestAt: now }];
+        const topics = [{ topic, owner: undefined, hasDeadLetters: false, unlinked, unread }];
+        return { type: 'failures', overview: { topics, earlyCommitters: [] }, now };
+      });
+      const [{ unlinked, unread = [] } = {}] = (await reader.readFailures()).topics;
+      for (const at of [unlinked?.at, unread[0]?.at, unread[0]?.oldestAt])
+        assert.ok(at !== undefined && at >= startedAt && at <= Date.now(), `${at}`);
+    });
+
   it('lists the exceptions of more topics than fit in one request', async () => {
     const reader = connect((request) => {
       assert.equal(request.type, 'listExceptions');
