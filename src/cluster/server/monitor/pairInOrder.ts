@@ -28,6 +28,9 @@ export function pairInOrder<Item extends Copy>(copies: readonly Item[]): readonl
     addTo(rivalsByOldest, toKey(oldest), copy);
     const rivals = rivalsByOldest.get(toKey(oldest)) ?? [];
     if (rivals.length !== unpaired.length) continue;
+    // The counts prove nothing if an earlier copy can also belong to another message.
+    const rivalKeys = new Set(rivals.flatMap(({ originals }) => originals.map(toKey)));
+    if ([...rivalKeys].filter((key) => !paired.has(key)).length > unpaired.length) continue;
     for (const [index, rival] of rivals.entries()) results.set(rival, unpaired.slice(index, index + 1));
     for (const original of unpaired) paired.add(toKey(original));
   }
