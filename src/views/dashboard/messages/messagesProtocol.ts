@@ -203,7 +203,7 @@ export interface RecordRow extends RecordPosition {
   readonly typeName?: string | undefined;
   /** The values of the custom columns. A missing value is null. */
   readonly cells: readonly (string | null)[];
-  /** True if the record was sent back to its original topic since the dashboard was opened. */
+  /** Set if the record was, or may have been, sent back to its original topic. */
   readonly sentBack: 'sent' | 'possiblySent' | undefined;
   readonly headers: number;
   /** The total size of key, value and headers in bytes. */
