@@ -7,6 +7,7 @@ import type { StoredRecord } from '../../../formats/messages/message.ts';
 import { type RecordSide, readFrame, type SchemaFrame } from '../../../formats/schema/wire.ts';
 import type { EncoderContext } from '../../schemas/encoder.ts';
 import { SchemaDecoder } from '../../schemas/schemaDecoder.ts';
+import type { SchemaChoice } from '../../schemas/topicChoices.ts';
 
 export const longBytes = 8;
 const foreignFrames = { contentId: 'Apicurio', globalId: 'Apicurio', glue: 'AWS Glue', azure: 'Azure' };
@@ -34,6 +35,32 @@ export async function classifyPayloads(
     // Only the decoder detects an ID of 8 bytes that the registry's settings do not declare.
     const foreignFrame = frame === undefined ? 'Apicurio 2' : findForeignFrame(frame, bytes, side);
     payloads.push({ content: 'framed', type, foreignFrame });
+  }
+  return payloads;
+}
+
+/**
+ * Like `classifyPayloads`, but data that the schema decodes without a frame counts as binary. Avro data
+ * starts like a schema ID if its first field is null or 0, and it can be printable if it has only strings.
+ */
+export async function classifyWithSchema(
+  records: readonly StoredRecord[],
+  side: RecordSide,
+  context: EncoderContext,
+  schema: SchemaChoice,
+): Promise<readonly SampledPayload[]> {
+  const { registry, l10n } = context;
+  const decoder = new SchemaDecoder({ choices: { [side]: { ...schema, frame: 'none' } }, registry, l10n });
+  const present = records.filter((record) => record[side] !== null);
+  const payloads = [...(await classifyPayloads(present, side, context))];
+  for (const [index, record] of present.entries()) {
+    const payload = payloads[index];
+    const isUnclear =
+      payload?.content === 'framed' ? payload.type === undefined : payload?.content === 'text';
+    const bytes = record[side];
+    const hasIdHeader = bytes !== null && readFrame(side, bytes, record.headers)?.body === bytes;
+    if (!isUnclear || hasIdHeader) continue;
+    if ((await decoder.decode(record, side))?.json !== undefined) payloads[index] = { content: 'binary' };
   }
   return payloads;
 }

@@ -21,11 +21,10 @@ import {
   loadEncoder,
   type TopicEncoder,
 } from '../../schemas/encoder.ts';
-import { SchemaDecoder } from '../../schemas/schemaDecoder.ts';
 import { isFromOtherContext } from '../../schemas/subjectContext.ts';
 import { findTopicChoice } from '../../schemas/topicChoices.ts';
 import { type RecentMessages, type SampleSource, TopicEvidence } from '../topicEvidence.ts';
-import { classifyPayloads } from './classifyPayloads.ts';
+import { classifyPayloads, classifyWithSchema } from './classifyPayloads.ts';
 import type { PayloadEncoder, PayloadEncoders } from './payloadEncoders.ts';
 
 export interface EncodedTopic extends EncoderContext {
@@ -83,24 +82,24 @@ export class TopicEncoders {
   async findIdConflict(side: RecordSide, schema?: TopicEncoder): Promise<SchemaConflict | undefined> {
     const { choices, topic, l10n } = this.#target;
     const isIntended = this.#addsId || findTopicChoice(choices, topic, side)?.frame === 'confluent';
-    if (schema?.id === undefined || isIntended) return undefined;
-    const applications = await classifyPayloads((await this.#readRecent()).applications, side, this.#target);
+    if (schema?.id === undefined || schema.registered === undefined || isIntended) return undefined;
+    const { subject, version } = schema.registered;
+    const recent = await this.#readRecent();
+    const applications = await classifyWithSchema(recent.applications, side, this.#target, {
+      subject,
+      version,
+    });
     return findUnexpectedId({ topic, side, applications }, l10n);
   }
 
   /** Returns true if the encoder's file is used without a schema ID, but most recent messages have one. */
   async lacksSchemaId(side: RecordSide, { schema }: PayloadEncoder): Promise<boolean> {
-    const { registry, choices, topic, l10n } = this.#target;
+    const { registry, choices, topic } = this.#target;
     if (this.#omitsId || registry !== undefined || schema?.file === undefined) return false;
     if (findTopicChoice(choices, topic, side)?.frame === 'none') return false;
-    const records = (await (await this.#readRecent()).readAll()).filter((record) => record[side] !== null);
-    const payloads = await classifyPayloads(records, side, this.#target);
-    const framed = records.filter((_, index) => payloads[index]?.content === 'framed');
-    // Avro data whose first field is null or 0 also starts like a schema ID.
-    const unframed = { [side]: { file: schema.file, frame: 'none' } };
-    const decoder = new SchemaDecoder({ choices: unframed, registry, l10n });
-    const decoded = await Promise.all(framed.map((record) => decoder.decode(record, side)));
-    return decoded.filter((payload) => payload?.json === undefined).length > records.length / 2;
+    const records = await (await this.#readRecent()).readAll();
+    const payloads = await classifyWithSchema(records, side, this.#target, { file: schema.file });
+    return payloads.filter(({ content }) => content === 'framed').length > payloads.length / 2;
   }
 
   async #chooseAndCheck(side: RecordSide): Promise<PayloadEncoder | undefined> {

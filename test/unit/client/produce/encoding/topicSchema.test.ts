@@ -128,6 +128,30 @@ describe('the schema of new JSON', () => {
       assert.equal(await publish('orders', listedRegistry, { ...state, ...change }), order);
   });
 
+  it('gets no ID if the data without one only resembles a frame or text', async () => {
+    const fields = [
+      { name: 'note', type: ['null', 'string'], default: null },
+      { name: 'city', type: 'string', default: '' },
+      { name: 'id', type: 'long' },
+    ];
+    const withSchema = (text: string): RegistryService => ({
+      ...listedRegistry,
+      loadSource: async () => ({ kind: 'AVRO', text, references: [] }),
+    });
+    const registry = withSchema(JSON.stringify({ type: 'record', name: 'shop.Order', fields }));
+    const stop = /recent values of orders are binary data without one/;
+    const bare = `000a${Buffer.from('Porto').toString('hex')}02`;
+    assert.match(await publish('orders', registry, { recent: fromHex(bare) }), stop);
+    const fromOldRegistry = fromHex(`0000000063${bare}`);
+    assert.equal(await publish('orders', registry, { recent: fromOldRegistry }), '0000000007000002');
+    // The length of 36 characters is the letter H.
+    const state = {
+      recent: [Buffer.from(`H${'a'.repeat(36)}`)],
+      options: { 'value-schema': 'orders-value' },
+    };
+    await assert.rejects(publish('orders', withSchema('"string"'), state), stop);
+  });
+
   it('keeps the schema ID of the recent keys after a soft delete of its version', async () => {
     const registry: RegistryService = {
       ...listedRegistry,
