@@ -197,6 +197,16 @@ function testLongIntegers(): void {
     assert.equal(await readLastValue(topic, 'utf8'), '{"rate":0.123456789012345}');
   });
 
+  it('rejects a long decimal that an edit adds to plain JSON, but not one of the original', async () => {
+    const topic = await fillTopic([{ value: Buffer.from('{"rate": 0.30000000000000004, "fee": 1}') }]);
+    const [message] = await readMessages(topic);
+    const withFee = (fee: string) => [{ ...message, value: { ...message.value, fee: Number(fee) } }];
+    const messages = withFee('1234567.123456789012');
+    assert.match(await mcp.fail('publish', { topic, messages }), /over 15 digits/);
+    await mcp.call('publish', { topic, messages: withFee('2') });
+    assert.equal(await readLastValue(topic, 'utf8'), '{"rate":0.30000000000000004,"fee":2}');
+  });
+
   it('rejects a number that JSON may have rounded, and accepts it in JSON text', async () => {
     const topic = await fillTopic([{ value: null }]);
     for (const target of [topic, 'users']) {

@@ -156,12 +156,17 @@ function hasSmallParts(data: unknown, depth: number): boolean {
   );
 }
 
-/** Returns true if the data has a long integer or decimal, whose last digits may be lost. */
-export function hasUnsafeNumber(data: unknown): boolean {
+/**
+ * Returns true if the data has a long integer or decimal, whose last digits may be lost.
+ * @param original the text from which the data was parsed. The decimals that it contains are exact.
+ */
+export function hasUnsafeNumber(data: unknown, original = ''): boolean {
   if (Number.isInteger(data)) return !Number.isSafeInteger(data) && Math.abs(Number(data)) < 1e21;
   // A double retains every decimal of up to 15 digits.
-  if (typeof data === 'number') return Number(data.toPrecision(15)) !== data;
-  return (Array.isArray(data) || isObject(data)) && Object.values(data).some(hasUnsafeNumber);
+  if (typeof data === 'number')
+    return Number(data.toPrecision(15)) !== data && !original.includes(String(data));
+  if (!Array.isArray(data) && !isObject(data)) return false;
+  return Object.values(data).some((part) => hasUnsafeNumber(part, original));
 }
 
 function measureJson(data: unknown): number {

@@ -63,7 +63,7 @@ export async function encodeInput(
       let encoder = plan.encoders.get(side);
       if (encoder?.isExplicit !== true)
         encoder = keepsBytes ? undefined : await loader.loadFor(message, side, encoder);
-      if (hasUnsafeNumber(message[side]) && !keepsBytes) {
+      if (keepsBytes ? hasUnsafeEdit(message, parsed, side) : hasUnsafeNumber(message[side])) {
         const template =
           'The {0} has a number above 2^53 or a decimal of over 15 digits, which JSON may have rounded. For a schema or a format, pass the number as a string. Otherwise, pass the whole {0} as JSON text in a string.';
         throw new LineError(line, template, side);
@@ -88,6 +88,14 @@ export async function encodeInput(
   if (uncommittedLine !== undefined)
     warn(uncommittedLine, 'Its transaction was aborted or open, but it becomes an ordinary message.');
   return messages;
+}
+
+/** Edited plain JSON needs no encoder, but it replaces the exact text. */
+function hasUnsafeEdit(message: InputMessage, parsed: ParsedMessage, side: RecordSide): boolean {
+  const exact = message[exactFieldNames[side]];
+  const bytes = parsed.message[side];
+  if (typeof exact !== 'string' || !bytes || Buffer.from(exact).equals(bytes)) return false;
+  return hasUnsafeNumber(message[side], exact);
 }
 
 function parseMessage(message: InputMessage, line: number): ParsedMessage {
