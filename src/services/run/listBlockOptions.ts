@@ -39,7 +39,7 @@ export function listBlockOptions(l10n: Localizer, runOptions: RunOptions = {}): 
       describeUse: (side = 'value') => l10n.t('add "{0}-format: {1}"', side, 'avro(FILE)'),
     },
     partitioner: runOptions.partitioner,
-    partition: { name: 'partition', describeUse: () => l10n.t('add "partition:" to the block') },
+    partition: { name: '@partition', describeUse: () => l10n.t('add "-- @partition:" to the block') },
     compression: runOptions.compression,
     'allow-mismatch': allowMismatch,
   };

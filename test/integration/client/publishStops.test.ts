@@ -81,7 +81,7 @@ describe('a tombstone', () => {
     assert.equal(await publish(client, 'seats', {}), 'unknownPartitioner');
     assert.equal(await publish(client, 'seats', { partition: 1, offset: 9 }), 'unknownPartitioner');
     const [block] = await run(client, folder.root, 'PRODUCER\ntopic: seats\nkey: seat-1\n-- @tombstone');
-    assert.match(block?.text ?? '', /could miss its key.*"partition:"/);
+    assert.match(block?.text ?? '', /could miss its key.*"-- @partition:"/);
     assert.equal(await publish(client, 'seats', { partition: 3, isPinned: true }), 3);
     assert.equal(await publish(client, 'seats', {}, { partitioner: 'murmur2' }), hashed);
     assert.equal(await publish(client, 'seats', { value: Buffer.from('{}') }), hashed);
