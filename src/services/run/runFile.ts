@@ -83,7 +83,7 @@ export async function runFile(
     topicNames: new Set(),
     textVariables: findUndefinedVariables(file, context.variables),
     faults: brokers && new RunFaults(brokers, service),
-    newGroups: new Set(),
+    newGroups: context.newGroups ?? new Set(),
   };
   let hasErrored = false;
   try {

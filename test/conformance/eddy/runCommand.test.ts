@@ -73,13 +73,14 @@ describe('run', () => {
     assert.equal((await run(['run', file])).code, 0, 'only the message of the run itself waits');
   });
 
-  it('lets the blocks of a new group read the older messages in turn', async () => {
+  it('lets the blocks and files of a new group read the older messages in turn', async () => {
     const client = openClient(clean);
-    const topics = [await createTestTopic(clean, client, 1), await createTestTopic(clean, client, 1)];
+    const topics = await Promise.all([1, 2, 3].map(() => createTestTopic(clean, client, 1)));
     await client.produce(topics.map((topic) => ({ topic, value: bytes('old') })));
     const options = `from: earliest\n-- @group: ${unique('test')}\n-- @within: 30s\n-- @expect: value == "old"`;
-    const file = write('a.kafka', ...topics.map((topic) => `CONSUMER\ntopic: ${topic}\n${options}`));
-    const { code, stdout } = await run(['run', file]);
+    const blocks = topics.map((topic) => `CONSUMER\ntopic: ${topic}\n${options}`);
+    const files = [write('a.kafka', ...blocks.slice(0, 2)), write('b.kafka', ...blocks.slice(2))];
+    const { code, stdout } = await run(['run', ...files]);
     assert.equal(code, 0, stdout);
   });
 
