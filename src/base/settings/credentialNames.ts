@@ -26,14 +26,19 @@ export const credentialWord = `(?:${distinctWords.join('|')}|(?<![a-z])(?:${whol
 /** Kafka's own names begin with `key`, as in `key.serializer`, so it counts only as the last word. */
 const credentialName = new RegExp(`${credentialWord}|(?<![a-z])(?:key|pem)$`, 'i');
 
-const credentialHeader = new RegExp(`${credentialWord}$`, 'i');
+const credentialHeader = new RegExp(`(?:${credentialWord}|cookie|(?<![a-z])auth)$`, 'i');
 
 /** Returns true for a header such as `Authorization` or `X-Api-Key`, but not for `idempotency-key`. */
 export function isCredentialHeader(name: string): boolean {
-  return credentialHeader.test(name);
+  return matchesWords(credentialHeader, name);
 }
 
 /** Returns true if the name of a variable suggests a credential, such as `DB_PWD` or `signingKey`. */
 export function isCredentialName(name: string): boolean {
-  return credentialName.test(name) || credentialName.test(name.replace(/(?<=[a-z])(?=[A-Z])/g, '_'));
+  return matchesWords(credentialName, name);
+}
+
+/** In camel case, a capital starts a word. */
+function matchesWords(pattern: RegExp, name: string): boolean {
+  return pattern.test(name) || pattern.test(name.replace(/(?<=[a-z])(?=[A-Z])/g, '_'));
 }

@@ -106,6 +106,13 @@ describe('TestMessageActions', () => {
     assert.deepEqual((await getSaved('mine')).text.headers, [own]);
   });
 
+  it('omits cookies, and the credentials with names in camel case', async () => {
+    const names = ['Cookie', 'X-Auth', 'httpAuthorization', 'author', 'partitionKey'];
+    const headers = names.map((key) => ({ key, value: 'live' }));
+    await keep({ ...order, headers });
+    assert.deepEqual((await getSaved('kept-orders')).text.headers, headers.slice(3));
+  });
+
   it('does not write through a symbolic link', async function () {
     requireFeature(this, 'fileLinks');
     folder.write({ 'other.txt': '' });
