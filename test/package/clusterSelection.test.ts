@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer as createHttpServer } from 'node:http';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -121,6 +122,29 @@ describe('the cluster that a command selects', () => {
       assert.match((await eddy('apply', '--yes')).stdout, /create topic declared.*Applied/s);
     } finally {
       proxy.close();
+    }
+  });
+
+  it('gets no schema in the registry of the cluster file if another Kafka has its port', async () => {
+    const proxy = await listenAsOtherKafka();
+    const registry = createHttpServer((_, response) => response.end('{"id":1}'));
+    let requestCount = 0;
+    registry.on('request', () => requestCount++);
+    await once(registry.listen(0, '127.0.0.1'), 'listening');
+    const [port, registryPort] = [proxy, registry].map((server) => (server.address() as AddressInfo).port);
+    const content = { brokers: 1, port, schemaRegistry: { port: registryPort } };
+    writeFileSync(join(folder, '.eddy/cluster.json'), JSON.stringify(content));
+    writeFileSync(join(folder, 'note.avsc'), '"string"');
+    const url = `http://127.0.0.1:${registryPort}`;
+    try {
+      const { code, stderr } = await eddy('schema', 'register', 'notes-value', 'note.avsc');
+      assert.deepEqual([code, requestCount], [3, 0], stderr);
+      assert.match(stderr, new RegExp(`not an Eddy cluster.*--schema-registry ${url}`));
+      await eddy('schema', 'register', 'notes-value', 'note.avsc', '--schema-registry', url);
+      assert.ok(requestCount > 0);
+    } finally {
+      proxy.close();
+      registry.close();
     }
   });
 

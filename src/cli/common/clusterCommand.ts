@@ -14,13 +14,14 @@ import { RegistryClient } from '../../client/schemas/registryClient.ts';
 import { type RegistryAdmin, RegistryError } from '../../client/schemas/registryService.ts';
 import type { RecordToSend } from '../../formats/messages/message.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
-import { serversVariable } from '../../services/project/clusterVariables.ts';
+import { registryVariable, serversVariable } from '../../services/project/clusterVariables.ts';
 import { formatFinding } from '../../services/savedClusters/formatFinding.ts';
 import { checkClusterOwner } from './checkClusterOwner.ts';
 import { printError, printErrorLines } from './output.ts';
 import { findReadOnlyReason, readOnlyOption } from './readOnlyOption.ts';
 import {
   type ClusterSelection,
+  getProcessContext,
   type ResolvedCluster,
   resolveCluster,
   resolveRegistry,
@@ -161,6 +162,7 @@ export async function withRegistry(
     );
   if (cluster.isChange) printError(`using the registry at ${registry.url}`);
   try {
+    if (cluster.isChange) await checkRegistryIsEddy(cluster, registry.url);
     return await work(new RegistryClient(registry, findReadOnlyReason(cluster)));
   } catch (error) {
     printErrorLines(errorMessage(error));
@@ -180,11 +182,10 @@ async function checkIsEddy(
 ): Promise<void> {
   if (source === '--bootstrap-servers' || source === '--config' || source === 'the editor window') return;
   const requiresEddy = source === clusterFilePath && !confirmsAddress;
-  const isOtherKafka = await service.eddy().then(
-    (control) => control === undefined,
-    (error: unknown) => (requiresEddy ? Promise.reject(error) : false),
+  const isOther = await isOtherKafka(service).catch((error: unknown) =>
+    requiresEddy ? Promise.reject(error) : false,
   );
-  if (!isOtherKafka) return;
+  if (!isOther) return;
   const servers = profile.bootstrapServers.join(',');
   if (requiresEddy)
     throw localError(
@@ -194,6 +195,32 @@ async function checkIsEddy(
   printError(
     `warning: writing to ${servers}, which is not an Eddy cluster. To select it explicitly, add --bootstrap-servers. To reject changes, add --read-only or set EDDY_READ_ONLY=1`,
   );
+}
+
+/**
+ * If another Kafka has the port of the cluster file, the file's registry port belongs to that cluster too.
+ * @throws {KafkaError}
+ */
+async function checkRegistryIsEddy(cluster: ClusterArguments, url: string): Promise<void> {
+  if (cluster['schema-registry'] || cluster.config || process.env[registryVariable]) return;
+  // The problems of the file were printed when the registry was resolved.
+  const { profile, source, closedServer } = await resolveCluster(cluster, {
+    ...getProcessContext(),
+    warn() {},
+  });
+  if (source !== clusterFilePath || closedServer !== undefined) return;
+  const service = new ClusterClient({ profile, isSingleCommand: true });
+  const isOther = await isOtherKafka(service).catch(() => false);
+  await service.close();
+  if (!isOther) return;
+  throw localError(
+    'READ_ONLY',
+    `nothing was changed, because ${profile.bootstrapServers.join(',')}, the port in ${source}, is not an Eddy cluster. To change its registry, add --schema-registry ${url}`,
+  );
+}
+
+async function isOtherKafka(service: ClusterService): Promise<boolean> {
+  return (await service.eddy()) === undefined;
 }
 
 function formatAddressNote({ profile, source }: ResolvedCluster): string {
