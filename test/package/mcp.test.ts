@@ -238,6 +238,24 @@ describe('eddy mcp', () => {
     }
   });
 
+  it("resets its window's stored cluster at an address with localhost, but no other stored cluster", async () => {
+    const folder = await createWorkspace();
+    const { bootstrapServers } = await startEditor(folder, { dataDirectory: join(folder, 'data') });
+    const other = await startOtherCluster({ dataDirectory: join(folder, 'other') });
+    const openAt = (servers: readonly string[]) =>
+      open(folder, { env: { [serversVariable]: servers.join().replace('127.0.0.1', 'localhost') } });
+    assert.equal((await (await openAt(bootstrapServers)).call('cluster', { action: 'reset' })).owner, 'user');
+    assert.match(await (await openAt(other.brokers)).fail('cluster', { action: 'reset' }), /allowDeletion/);
+  });
+
+  it("resets its window's stored cluster while a fault fails the metadata requests", async () => {
+    const folder = await createWorkspace();
+    await startEditor(folder, { dataDirectory: join(folder, 'data') });
+    const mcp = await open(folder);
+    await mcp.call('fault', { command: 'fault Metadata disconnect' });
+    assert.equal((await mcp.call('cluster', { action: 'reset' })).owner, 'editor');
+  });
+
   it('does not reset a stored cluster that its window is only attached to', async () => {
     const folder = await createWorkspace();
     await startEditor(folder, { dataDirectory: join(folder, 'data') }, true);

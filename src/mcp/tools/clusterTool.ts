@@ -140,7 +140,10 @@ async function canResetFreely(
 ): Promise<boolean> {
   const { origin } = await control.request({ type: 'status' }, 'status');
   if (origin?.isTemporary) return true;
-  const editor = await findEditorCluster(root);
+  const editor = await findEditorCluster(root, address);
   if (editor === undefined || editor.isAttached) return false;
-  return address.bootstrapServers.every((server) => editor.bootstrapServers.includes(server));
+  const servers = address.bootstrapServers.map((server) =>
+    server.replace(/^(localhost|\[::1]):/, '127.0.0.1:'),
+  );
+  return servers.every((server) => editor.bootstrapServers.includes(server));
 }
