@@ -44,6 +44,8 @@ export async function convertSavedData(conversion: DataConversion, log: LogFunct
 
 async function copyToDirectory({ file, directory }: DataConversion, log: LogFunction): Promise<string> {
   const paths = listMemoryFiles(file).filter(existsSync);
+  if (paths.length === 0)
+    throw new StorageError('EBUSY', 'Another window has converted the saved data. Start the cluster again.');
   for (const [index, path] of paths.entries()) {
     const clusterId = await withContents(path, async (contents) => {
       if (contents === undefined) return undefined;

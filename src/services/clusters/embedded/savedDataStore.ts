@@ -69,6 +69,8 @@ export class SavedDataStore {
     } else {
       if (hasDiskData) {
         onSnapshot(await this.#addSnapshot('disk', (file) => this.#convert({ to: 'file', file, directory })));
+        // Another window has converted the file in the meantime, so the directory has the only current data.
+        if (!this.hasMemoryFile) return;
         await deleteDirectory(directory);
       }
       signal.throwIfAborted();

@@ -1,11 +1,13 @@
 /** Tests the first start with the data that version 0.15 or earlier has saved from memory. */
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { displacedPath, temporaryPath } from '../../../../../src/base/storedData/memoryFilePaths.ts';
 import { writeSaveSummary } from '../../../../../src/base/storedData/saveSummary.ts';
+import { convertSavedData } from '../../../../../src/cluster/server/storage/convertSavedData.ts';
 import { crc32c } from '../../../../../src/formats/protocol/crc32c.ts';
 import { toSnapshotPath } from '../../../../../src/services/clusters/embedded/dataPaths.ts';
+import { SavedDataStore } from '../../../../../src/services/clusters/embedded/savedDataStore.ts';
 import { readAppliedFile, writeAppliedFile } from '../../../../../src/services/project/appliedFile.ts';
 import { temporaryDirectory } from '../../../../unit/cluster/server/storage/temporaryDirectory.ts';
 import { useFileSystemDoubles } from '../../../../unit/fileSystemDoubles.ts';
@@ -108,6 +110,29 @@ describe('the save of an earlier version', () => {
       await assertConverted();
     });
   }
+
+  describe('if another window converts it at the same time', () => {
+    /** Returns a store whose conversions begin just after the other window has deleted the save. */
+    function createDelayedStore(): SavedDataStore {
+      return new SavedDataStore(window.paths, async (conversion) => {
+        rmSync(dirname(file), { recursive: true, force: true });
+        return await convertSavedData(conversion, () => {});
+      });
+    }
+
+    const options = { prefersDisk: false, signal: new AbortController().signal, onSnapshot: () => {} };
+
+    it('is not reported as damaged', async () => {
+      await assert.rejects(createDelayedStore().convertMemoryFile(options), /^StorageError: Another window/);
+    });
+
+    it('keeps the converted data', async () => {
+      await convertSavedData({ to: 'directory', file, directory: window.paths.dataDirectory }, () => {});
+      await Promise.allSettled([createDelayedStore().convertMemoryFile(options)]);
+      await window.run('start');
+      assert.ok((await window.client.topics()).includes('orders'));
+    });
+  });
 
   it('is opened instead of data on disk, which becomes a snapshot', async () => {
     await addDiskData();
