@@ -88,11 +88,12 @@ export class SavedDataStore {
 
   async #copyToDisk(): Promise<void> {
     const { memoryFile: file, dataDirectory: directory } = this.#paths;
+    // This comes first, because data without its applied file would be seeded again.
+    const applied = await readAppliedFile(dirname(file));
+    if (applied !== undefined) await writeAppliedFile(directory, applied);
     const clusterId = await this.#convert({ to: 'directory', file, directory });
     // A cluster in memory has run its seed files at its first start.
     await markSeeded(directory, clusterId);
-    const applied = await readAppliedFile(dirname(file));
-    if (applied !== undefined) await writeAppliedFile(directory, applied);
     writeSaveSummary(directory, await readSaveSummary(dirname(file)));
   }
 

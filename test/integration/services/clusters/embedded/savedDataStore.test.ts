@@ -111,6 +111,18 @@ describe('the save of an earlier version', () => {
     });
   }
 
+  it('keeps its applied cluster file if the conversion ends early, and the user has selected the disk', async () => {
+    const applied = { content: { brokers: 1 } };
+    await writeAppliedFile(dirname(file), applied);
+    window.settings.hasSelectedDisk = true;
+    const endFailures = fileSystem.fail('writeFile', /\.seeded$/, 'ENOSPC');
+    assert.match((await window.run('start')).join(), /^startFailed/);
+    endFailures();
+    await window.run('start');
+    await assertConverted();
+    assert.deepEqual(await readAppliedFile(window.paths.dataDirectory), applied);
+  });
+
   describe('if another window converts it at the same time', () => {
     /** Returns a store whose conversions begin just after the other window has deleted the save. */
     function createDelayedStore(): SavedDataStore {
