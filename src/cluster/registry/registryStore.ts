@@ -32,7 +32,7 @@ export class RegistryStore {
     return [...this.#subjects.values()].flat();
   }
 
-  /** Returns undefined if no ID has been issued. The IDs below the minimum have gaps. */
+  /** Returns undefined if no ID has been issued. */
   hasId(id: number): boolean | undefined {
     if (this.#highestId === 0) return undefined;
     return id <= this.#highestId;

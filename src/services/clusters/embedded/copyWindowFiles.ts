@@ -29,7 +29,7 @@ interface DirectoryCopy {
 }
 
 const recursively = { recursive: true, force: true };
-/** The file times decide whether a cluster resumes. */
+/** Retention uses the file times for segments without timestamps. */
 const copyOptions = { recursive: true, preserveTimestamps: true, mode: constants.COPYFILE_FICLONE };
 
 /** @throws {Error} if the files do not fit or cannot be copied */
