@@ -47,8 +47,13 @@ describe('the first steps with a virus scanner', function () {
   async function step(action: () => Promise<unknown>): Promise<void> {
     failedCalls.clear();
     await action();
-    assert.ok(failedCalls.size > 0, 'the step has used no file');
     assert.equal(window.lifecycle.state, 'onDisk');
+  }
+
+  /** Other steps may only append to files that are already open. */
+  async function startStep(start: () => Promise<readonly string[]>): Promise<void> {
+    await step(async () => assert.deepEqual(await start(), []));
+    assert.ok(failedCalls.size > 0, 'the start has used no file');
   }
 
   for (const code of ['EBUSY', 'EPERM']) {
@@ -56,12 +61,12 @@ describe('the first steps with a virus scanner', function () {
       window = new TestWindow(root());
       window.settings.brokers = 3;
       startScanner(code);
-      await step(async () => assert.deepEqual(await window.run('start'), []));
+      await startStep(() => window.run('start'));
       await runExample();
-      await step(async () => assert.deepEqual(await window.reload(), []));
+      await startStep(() => window.reload());
       assert.deepEqual(await window.client.topics(), ['__consumer_offsets', 'payments']);
       assert.deepEqual(await window.client.read('payments'), ['0:a']);
-      await step(async () => assert.deepEqual(await window.run('discardAndRestart'), []));
+      await startStep(() => window.run('discardAndRestart'));
       assert.deepEqual(await window.client.topics(), []);
     });
   }
