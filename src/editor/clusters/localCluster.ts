@@ -81,9 +81,7 @@ export class LocalCluster implements vscode.Disposable {
     this.#listSavedClusters = dependencies.listSavedClusters;
     this.project = new ClusterProject(dependencies, () => this.#statusChanged.fire());
     const runTracker = new RunTracker(storagePaths, workspaceState);
-    this.#storageWarnings = new StorageWarnings(log, () =>
-      this.#runStart('restart', { previous: this.#lifecycle.options, restoresStrays: true }),
-    );
+    this.#storageWarnings = new StorageWarnings(log, () => this.#restoreStrays());
     this.#embedded = new EmbeddedCluster(
       () => createClusterWorker(workerFile),
       () => this.#update(),
@@ -263,6 +261,16 @@ export class LocalCluster implements vscode.Disposable {
   }
 
   /** Runs a command that ends with a start. An attached cluster stays as it is. */
+  /** The notification that offers this can outlast the stored cluster. */
+  async #restoreStrays(): Promise<void> {
+    if (this.#lifecycle.state === 'temporary' && !(await confirmDiscard('restart', false))) return;
+    await this.#runStart('restart', {
+      previous: this.#lifecycle.options,
+      place: 'disk',
+      restoresStrays: true,
+    });
+  }
+
   async #runStart(command: LifecycleCommand, options?: LaunchOptions): Promise<void> {
     if (this.#attachment?.isAlive === true) return await this.#pendingStart;
     this.#detach();

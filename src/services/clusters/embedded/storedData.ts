@@ -1,7 +1,6 @@
 /** Inspects the stored data of a workspace's cluster before a deletion. It changes nothing. */
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { lockFileName } from '../../../base/storedData/lockHolder.ts';
+import { dirname } from 'node:path';
 import { type ClusterDataPaths, listDataDirectories } from './dataPaths.ts';
 import { isLockedByOtherProcess } from './handOver.ts';
 
@@ -11,5 +10,5 @@ export function hasStoredData(paths: ClusterDataPaths): boolean {
 
 /** Returns true if a cluster may be using the data. All windows without a folder share one data directory. */
 export async function isStoredDataInUse({ dataDirectory, memoryFile }: ClusterDataPaths): Promise<boolean> {
-  return existsSync(join(dataDirectory, lockFileName)) || (await isLockedByOtherProcess(dirname(memoryFile)));
+  return (await isLockedByOtherProcess(dataDirectory)) || (await isLockedByOtherProcess(dirname(memoryFile)));
 }

@@ -19,6 +19,9 @@ async function createFile(path: string, text = ''): Promise<void> {
   await writeFile(path, text);
 }
 
+/** Above the largest process ID of any system. */
+const endedPid = 2 ** 31 - 4;
+
 describe('stored data', () => {
   const directory = temporaryDirectory();
   let paths: ClusterDataPaths;
@@ -39,8 +42,11 @@ describe('stored data', () => {
     assert.equal(await isStoredDataInUse(paths), true);
   });
 
-  it('finds a cluster on disk and its lock', async () => {
-    await createFile(join(paths.dataDirectory, lockFileName));
-    assert.deepEqual([hasStoredData(paths), await isStoredDataInUse(paths)], [true, true]);
+  it('finds a cluster on disk and its lock, unless a crash has left that', async () => {
+    const lockFile = join(paths.dataDirectory, lockFileName);
+    await createFile(lockFile, `${endedPid} - -`);
+    assert.deepEqual([hasStoredData(paths), await isStoredDataInUse(paths)], [true, false]);
+    await createFile(lockFile, `${process.ppid} - -`);
+    assert.equal(await isStoredDataInUse(paths), true);
   });
 });
