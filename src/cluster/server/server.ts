@@ -373,7 +373,7 @@ export class KafkaServer {
     this.#closePorts();
     this.#cluster.close();
     await this.#sockets.closeAfter(this.#persistence?.close(onProgress));
-    await this.#overflowWriter?.close();
+    await this.#overflowWriter?.close(onProgress);
     await this.#cleanUp;
   }
 

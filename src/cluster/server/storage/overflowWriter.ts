@@ -98,11 +98,13 @@ export class OverflowWriter implements OverflowFiles {
   }
 
   /** Removes all files. The logs must not be used afterwards. */
-  async close(): Promise<void> {
+  async close(onProgress?: () => void): Promise<void> {
     this.#pending.clear();
     clearTimeout(this.#retryTimer);
     for (const path of this.#descriptors.keys()) this.#closeFile(path);
+    const paths = [...this.#createdPaths];
     this.#createdPaths.clear();
+    await Promise.allSettled(paths.map((path) => rm(path, { force: true }).then(onProgress)));
     await this.#removals;
     await this.folder.remove();
   }

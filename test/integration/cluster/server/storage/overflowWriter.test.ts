@@ -104,6 +104,14 @@ describe('the files of a temporary cluster', () => {
     assert.deepEqual(readdirSync(parent()), []);
   });
 
+  it('report the progress of their removal, so that a long stop is not terminated', async () => {
+    const { server } = await startFilled(2 * limitBytes);
+    const fileCount = readdirSync(listFolders()[0] ?? '').length;
+    const onProgress = mock.fn();
+    await server.close(onProgress);
+    assert.equal(onProgress.mock.callCount(), fileCount);
+  });
+
   it('are removed with their topic', async () => {
     const { server, topic } = await startFilled(2 * limitBytes);
     await deleteTopic(server, topic.name);
