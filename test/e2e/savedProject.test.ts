@@ -106,7 +106,7 @@ describe('a project file that Eddy has saved', function () {
     await waitForEqual(() => Object.keys(readClusterFile().schemas ?? {}), [`${renamed}-value`]);
     await toast('does not exist yet').getByRole('button', { name: 'Apply Cluster File…' }).click();
     await closeDialog(page, 'Apply');
-    await page.getByText(`Applied ${clusterFilePath}`).waitFor();
+    await page.locator('.statusbar-item', { hasText: `Applied ${clusterFilePath}` }).waitFor();
     editor.writeFile('parcel.kafka', `PRODUCER\ntopic: ${renamed}\n{"city": "Busan"}\n`);
     await runCli('run', 'parcel.kafka');
     assert.match(await runCli('read', renamed, '--raw', '--format', 'json'), /AAAAAAEK|\\u0001\\nBusan/);

@@ -172,7 +172,6 @@ export async function publishPrepared(
   const recentMessages: PublishedMessage[] = [];
   const pipeline = new PublishPipeline({
     ...toPipelineOptions(prepared, options),
-    retryHeaders: rows === undefined ? undefined : 'removeIfSentBack',
     comparesShape: !prepared.allowsMismatch,
     comparison,
     maxBatchMessages: chooseBatchMessages(total),

@@ -190,22 +190,16 @@ describe('the same input in every front end', () => {
       assert.equal(output.startsWith('exit code 0'), messages.length > 0, output);
   }
 
-  it('restarts the retries of a dead letter that a pipe or a data file returns to its topic', async () => {
+  it('restarts the retries of a dead letter that a pipe returns to its topic', async () => {
     const client = openClient(clean);
     const topic = await createTopic(client, { title: '', text: '', expected: [] });
     const headers = { 'kafka_original-topic': topic, 'retry_topic-attempts': '4', span: 'a' };
     const line = JSON.stringify({ key: 'a', value: 'v', headers });
     assert.match(await runPublish([topic], line), /retries start again/);
-    writeFileSync(join(folder, 'data', 'letters.jsonl'), line);
-    writeFileSync(
-      join(folder, 'data', 'back.kafka'),
-      `PRODUCER\ntopic: ${topic}\n-- @messages: letters.jsonl\n`,
-    );
-    assert.match(await runPublish(['back.kafka'], '', 'run'), /retries start again/);
     const records = await sampleTopic(client, topic, { readTimeoutMs: 30_000 });
     assert.deepEqual(
       records.map((record) => record.headers.map(({ key }) => key).join()),
-      ['span', 'span'],
+      ['span'],
     );
   });
 
