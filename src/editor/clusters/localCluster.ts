@@ -81,7 +81,9 @@ export class LocalCluster implements vscode.Disposable {
     this.#listSavedClusters = dependencies.listSavedClusters;
     this.project = new ClusterProject(dependencies, () => this.#statusChanged.fire());
     const runTracker = new RunTracker(storagePaths, workspaceState);
-    this.#storageWarnings = new StorageWarnings(log, () => this.#restoreStrays());
+    this.#storageWarnings = new StorageWarnings(log, () =>
+      this.#restartPrevious({ place: 'disk', restoresStrays: true }),
+    );
     this.#embedded = new EmbeddedCluster(
       () => createClusterWorker(workerFile),
       () => this.#update(),
@@ -181,9 +183,7 @@ export class LocalCluster implements vscode.Disposable {
 
   /** Restarts with the data, and applies only the settings for security, persistence and the registry. */
   async restartOnSamePorts(): Promise<void> {
-    if (this.#lifecycle.state === 'temporary' && !(await confirmDiscard('restart', false))) return;
-    if (this.status.kind === 'running')
-      await this.#runStart('restart', { previous: this.#lifecycle.options });
+    if (this.status.kind === 'running') await this.#restartPrevious({});
   }
 
   discardAndStop(): Promise<void> {
@@ -260,17 +260,12 @@ export class LocalCluster implements vscode.Disposable {
     this.#statusChanged.dispose();
   }
 
-  /** Runs a command that ends with a start. An attached cluster stays as it is. */
-  /** The notification that offers this can outlast the stored cluster. */
-  async #restoreStrays(): Promise<void> {
+  async #restartPrevious(options: LaunchOptions): Promise<void> {
     if (this.#lifecycle.state === 'temporary' && !(await confirmDiscard('restart', false))) return;
-    await this.#runStart('restart', {
-      previous: this.#lifecycle.options,
-      place: 'disk',
-      restoresStrays: true,
-    });
+    await this.#runStart('restart', { ...options, previous: this.#lifecycle.options });
   }
 
+  /** Runs a command that ends with a start. An attached cluster stays as it is. */
   async #runStart(command: LifecycleCommand, options?: LaunchOptions): Promise<void> {
     if (this.#attachment?.isAlive === true) return await this.#pendingStart;
     this.#detach();
