@@ -21,6 +21,7 @@ export interface BoxOptions {
   readonly filter: string;
 }
 
+/** Fewer stopped groups of a topic keep their own boxes. */
 const minGroups = 3;
 
 /** A group of several topics joins only the box of the topic with the most stopped groups. */

@@ -14,6 +14,7 @@ import {
 } from '../../views/dashboard/groups/listDeadLetterNotes.ts';
 import { printError } from './output.ts';
 
+/** The number of dead-letter topics that one command reads. */
 const maxTopics = 200;
 
 /** Returns the notes by group ID. Reads only an Eddy cluster, because another one can be shared. */

@@ -1,6 +1,7 @@
 /** Learns how long a group normally takes to commit. */
 import { maxBatchMs, type Wait } from './partitionHistory.ts';
 
+/** The number of recent commits from which the interval is learned. */
 const maxCommits = 8;
 /** Covers the default of `auto.commit.interval.ms`. */
 const maxPromptWaitMs = 6_000;

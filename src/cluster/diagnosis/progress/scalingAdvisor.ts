@@ -29,6 +29,7 @@ export interface GroupLoad {
 
 /** Clearly above a half, which one of two equal keys also reaches. */
 const minHotKeyShare = 0.6;
+/** If one partition has this share of the backlog, more consumers do not help. */
 const minHotPartitionShare = 0.8;
 /** A partition with less than this share of another one's load has received almost none of the backlog. */
 const maxIdleShare = 0.1;

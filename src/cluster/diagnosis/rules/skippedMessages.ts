@@ -34,6 +34,7 @@ interface Start {
   firstMessageCount?: number | undefined;
 }
 
+/** The finding waits this long, because a consumer can still seek back. */
 const minWaitMs = 10_000;
 const maxStarts = 10_000;
 const maxGroupsPerClientId = 10;

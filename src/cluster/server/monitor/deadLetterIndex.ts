@@ -68,6 +68,7 @@ export interface DeadLetterView {
   describeFailures(): FailureOverview;
 }
 
+/** The number of dead letters and retries whose links to their originals are stored. */
 export const maxDeadLetters = 5_000;
 /** A letter with more text counts as several, so that the index stays below 5 MiB. */
 const charactersPerLetter = 300;

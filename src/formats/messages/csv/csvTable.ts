@@ -32,6 +32,7 @@ const separators = [',', ';', '\t', '|'];
 /** The header must start within this many characters and rows. */
 const maxStartLength = 2 ** 20;
 const maxStartRows = 40;
+/** A longer title must end with an empty line. */
 const maxTitleLines = 2;
 
 /**

@@ -8,6 +8,7 @@ import type { InspectedSides, MessagesDecoder } from './messagesDecoder.ts';
 import type { DetailMatch, DetailMatches, RecordBytes, RecordDetail } from './messagesProtocol.ts';
 import { previewBytes, toRecordDetail } from './recordViews.ts';
 
+/** Marking stops at these limits, and the count then has a plus sign, such as "12+". */
 const maxMatches = 5_000;
 const maxSearchMs = 300;
 

@@ -17,6 +17,7 @@ import { RangeSet } from './rangeSet.ts';
 
 type SubsetFinder = (allBounds: readonly PartitionBounds[]) => Promise<Subset> | Subset;
 
+/** The number of offsets that the list holds, from all partitions together. */
 const maxOffsets = 5_000;
 const pollIntervalMs = 1_000;
 /** A poll requests the last stable offsets, which the scheduler does not read. */
