@@ -12,6 +12,7 @@ import type { ServerOptions } from '../../../../../src/cluster/server/control.ts
 import { formatStatus } from '../../../../../src/cluster/server/requests/formatStatus.ts';
 import type { KafkaServer } from '../../../../../src/cluster/server/server.ts';
 import { startCluster } from '../../../../../src/cluster/server/startCluster.ts';
+import { OverflowWriter } from '../../../../../src/cluster/server/storage/overflowWriter.ts';
 import { prepareRestore } from '../../../../../src/cluster/server/storage/prepareRestore.ts';
 import type { InitialDisks } from '../../../../../src/cluster/server/storage/recoverMemoryFile.ts';
 import { writeSnapshot } from '../../../../../src/cluster/server/storage/snapshotFile.ts';
@@ -189,6 +190,42 @@ describe('the files of a temporary cluster', () => {
       writeFileSync(join(listFolders()[0] ?? '', name), '');
     await assert.rejects(topic.readAll());
     assert.match(String(failure), /has changed or cannot be read.*\.log\)$/);
+  });
+
+  describe('and their writer', () => {
+    let writer: OverflowWriter;
+    beforeEach(() => {
+      writer = new OverflowWriter(limitBytes);
+    });
+    afterEach(() => writer.close());
+
+    it('keep their start if there are too many to stay open', () => {
+      const files = Array.from({ length: 300 }, () => writer.create());
+      for (const [position, text] of ['a', 'b'].entries()) {
+        for (const file of files) file.write(position, Buffer.from(text));
+        writer.writePending();
+      }
+      for (const file of files) assert.equal(file.read(0, 2).toString(), 'ab');
+    });
+
+    it('overwrite queued bytes after a truncation', () => {
+      const file = writer.create();
+      file.write(0, Buffer.from('abcd'));
+      file.write(2, Buffer.from('xy'));
+      writer.writePending();
+      assert.equal(file.read(0, 4).toString(), 'abxy');
+    });
+
+    it('end a failure when the unwritten segment is deleted', () => {
+      writeFileSync(join(directory(), 'cache'), 'a file instead of the folder');
+      const file = writer.create();
+      file.write(0, Buffer.from('a'));
+      writer.writePending();
+      assert.notEqual(writer.writeFailure, undefined);
+      file.remove();
+      writer.writePending();
+      assert.equal(writer.writeFailure, undefined);
+    });
   });
 
   describe('and a snapshot', () => {

@@ -101,6 +101,18 @@ for (const kind of clusterKinds)
       cluster.assertComplete('load');
     });
 
+    it('rejects a topic at its retention.bytes if too few replicas are in sync for retention', () => {
+      const cluster = new LimitedCluster(kind);
+      cluster.create('load', { 'retention.bytes': String(mebibyte), 'min.insync.replicas': '3' });
+      const { test } = cluster;
+      test.cluster.killNode(3);
+      test.advance(3_000);
+      const records = createBatch(['x'.repeat(valueBytes)], test.now);
+      const leader = test.replica(1, 'load');
+      for (let count = 0; count < 80; count++) leader.append(records, 'client');
+      assert.ok(leader.log.sizeBytes < 5 * mebibyte, `the log has ${leader.log.sizeBytes} bytes`);
+    });
+
     it('compacts a burst of updates before it would reject one', () => {
       const cluster = new LimitedCluster(kind);
       cluster.create('table', { 'cleanup.policy': 'compact' });

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { FileSegment } from '../../../../../src/cluster/broker/log/fileSegment.ts';
 import type { Log } from '../../../../../src/cluster/broker/log/log.ts';
+import { Segment } from '../../../../../src/cluster/broker/log/segment.ts';
 import { createBatch } from '../testCluster.ts';
 import { LimitedCluster, mebibyte, valueBytes } from './limitedCluster.ts';
 
@@ -50,6 +51,8 @@ describe('the overflow of a temporary cluster', () => {
     cluster.test.advance(3_000);
     assert.equal(cluster.write('load', 10), undefined);
     cluster.test.cluster.startNode(3);
+    cluster.test.advance(2_000);
+    assert.ok(cluster.log('load', 3).fileBytes < 3 * mebibyte, 'it waits for its files');
     cluster.test.until('broker 3 has caught up', () => {
       cluster.files.writePending();
       return cluster.log('load', 3).logEndOffset === cluster.log('load').logEndOffset;
@@ -134,6 +137,18 @@ describe('the overflow of a temporary cluster', () => {
     cluster.test.advance(20_000);
     assert.ok(log.firstDirtyOffset > 0);
     assert.ok(log.sizeBytes - log.fileBytes <= memoryBytes && log.sizeBytes > log.fileBytes);
+  });
+
+  it('keeps the offsets of a segment that moves into a file, and releases its memory', () => {
+    const { overflow, host } = start().log('load');
+    assert.ok(overflow);
+    const { heldBytes } = host.memory;
+    const segment = new Segment(0, 0, host.memory);
+    segment.append(Buffer.from(createBatch(['a'], 0)), 0);
+    // Compaction has removed the last records.
+    segment.nextOffset = 5;
+    assert.equal(overflow.store(segment).nextOffset, 5);
+    assert.equal(host.memory.heldBytes, heldBytes);
   });
 
   it('keeps unwritten batches, and is full until the files can be written', () => {
