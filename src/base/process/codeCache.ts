@@ -27,6 +27,7 @@ interface LoadedBundle<Exports> {
 /** An event of `process`, because a launcher shares no modules with its bundle. */
 export const flagsWillChange = 'eddy.flagsWillChange';
 
+/** A file has about 2 MB. The oldest files are deleted first. */
 const maxFiles = 20;
 /** A file starts with the CRC-32 of the rest, because V8 can crash on damaged data. */
 const checksumBytes = 4;

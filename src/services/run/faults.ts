@@ -17,6 +17,7 @@ export interface BrokerControl {
 
 type FaultStep = Exclude<RunStep, { verb: 'wait' }>;
 
+/** After a broker step, the run waits at most this long until leaders and in-sync replicas have changed. */
 const settleTimeoutMs = 5_000;
 const pollIntervalMs = 50;
 

@@ -15,6 +15,7 @@ export interface ConnectReport {
   readonly connectGaps?: readonly ConnectGap[] | undefined;
 }
 
+/** Views can stay open all day, so they read a shared cluster's status topic at most this often. */
 const backgroundIntervalMs = 30_000;
 /** The limits of one update. */
 const maxBackgroundBytes = 128 * 1024;

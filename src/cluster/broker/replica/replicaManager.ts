@@ -38,6 +38,7 @@ export interface ReplicaManagerHost extends FetcherHost {
   messagesExpired?(partition: Partition): void;
 }
 
+/** The count of lost messages after a power failure omits those that are newer than the last checkpoint. */
 const checkpointIntervalMs = 5_000;
 /** The backoff before an AlterPartition request with an unknown outcome is sent again. */
 const isrRetryMs = 50;

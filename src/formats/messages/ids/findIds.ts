@@ -37,6 +37,7 @@ export interface IdEvidence {
 
 /** An outbox can send a message twice, which is no evidence of a reference. */
 const maxDuplicateRatio = 0.1;
+/** The limits of the fields that can be IDs: their number, and the length of a name or value. */
 export const maxCandidates = 500;
 export const maxTextLength = 200;
 /** In fewer messages, a reference has had no chance to repeat. */

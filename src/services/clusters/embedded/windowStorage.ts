@@ -30,6 +30,7 @@ export interface WindowContext {
 }
 
 const filesKey = 'eddy.window.files';
+/** A new workspace reads a transfer file only within this time. After that, the next window deletes it. */
 const maxTransferAgeMs = 2 * 60_000;
 /** VS Code does not report that an empty window has closed permanently. */
 const maxUnusedDraftAgeMs = 30 * 24 * 60 * 60_000;
