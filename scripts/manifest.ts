@@ -1,12 +1,14 @@
 /**
  * `npm run manifest`: writes the commands and menus of the command table to package.json and
- * package.nls.json, and the JSON Schemas of the files in `.eddy` to `media`.
+ * package.nls.json, and the JSON Schemas of the files in `.eddy` to `media`. It also writes the
+ * manual's page of command-line options.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CommandEntry, MenuItem } from '../src/views/commands/entry.ts';
 import { commandTable, submenuTable } from '../src/views/commands/table.ts';
 import { generateJsonSchemas } from './jsonSchemas.ts';
+import { generateOptionReference, optionReferencePath } from './optionReference.ts';
 
 const root = join(import.meta.dirname, '..');
 const titlePrefix = 'command.';
@@ -80,4 +82,5 @@ function menus(): object {
 if (import.meta.main) {
   for (const [path, content] of generateManifest())
     writeFileSync(path, `${JSON.stringify(content, null, 2)}\n`);
+  writeFileSync(optionReferencePath, generateOptionReference());
 }

@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { generateOptionReference, optionReferencePath } from '../../scripts/optionReference.ts';
 import { commandNames, helpText } from '../../src/cli/help/help.ts';
 
 const root = join(import.meta.dirname, '..', '..');
@@ -68,7 +69,11 @@ describe('the manual', () => {
     );
   });
 
-  it('lists exactly the existing command-line options', () => {
+  it('has the current reference of options (if not, run "npm run manifest")', () => {
+    assert.equal(readFileSync(optionReferencePath, 'utf8'), generateOptionReference());
+  });
+
+  it('names only command-line options that exist', () => {
     const commandPages = ['docs/reference/command-line.md', 'docs/reference/lint.md']
       .map((path) => pages.get(path) ?? '')
       .join('\n');
@@ -76,9 +81,10 @@ describe('the manual', () => {
       new Set(findAll(text, /(?<![\w-])(--[a-z][a-z-]+)/g).filter((option) => option !== '--help'));
     // Removes the commands of npm and of Kafka's own tools, including their options.
     const named = options(commandPages.replaceAll(/`?(?:kafka-[\w-]+\.sh|npm install)[^`\n]*/g, ''));
+    const existing = options(['', ...commandNames].map((name) => helpText(name)).join('\n'));
     assert.deepEqual(
-      [...named].sort(),
-      [...options(['', ...commandNames].map((name) => helpText(name)).join('\n'))].sort(),
+      [...named].filter((option) => !existing.has(option)),
+      [],
     );
   });
 

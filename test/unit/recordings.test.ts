@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { toJSONSchema } from 'zod';
 import { toCompletion } from '../../src/cli/completion/completionTable.ts';
-import { commandHelps } from '../../src/cli/help/help.ts';
+import { commandDefinitions } from '../../src/cli/help/help.ts';
 import { tools } from '../../src/mcp/tools.ts';
 import { readRecording } from '../releases/recording.ts';
 import { readUses } from '../releases/uses.ts';
@@ -41,8 +41,8 @@ function isUnfiltered(command: string): boolean {
 
 /** Returns names such as `eddy group describe` and `eddy group describe --format json`. */
 function listOutputs(): readonly string[] {
-  return commandHelps.flatMap(([command, help]) => {
-    const { subcommands, values } = toCompletion(command, help);
+  return commandDefinitions.flatMap(([command, definition]) => {
+    const { subcommands, values } = toCompletion(command, definition);
     // The subcommands of `completion` are shells, which share one step.
     const hasSubcommands = subcommands.length > 0 && command !== 'completion';
     const calls = hasSubcommands ? subcommands.map((name) => `eddy ${command} ${name}`) : [`eddy ${command}`];

@@ -26,6 +26,7 @@ import { getTerminal, printError, type TerminalInfo } from '../common/output.ts'
 import { readDeadLetterNotes } from '../common/readDeadLetterNotes.ts';
 import { describeMissingGroup, suggestGroup } from '../common/suggestGroup.ts';
 import { formatTable } from '../common/table.ts';
+import { groupDefinition } from '../definitions/adminDefinitions.ts';
 import { joinNegativeValues, parsePartitions } from '../read/readArguments.ts';
 import {
   addOtherEnds,
@@ -72,22 +73,13 @@ const subcommands = {
 };
 
 export async function groupCommand(args: readonly string[]): Promise<number> {
-  const parsed = parseClusterArguments(joinNegativeValues(args), {
-    topic: { type: 'string', multiple: true },
-    'all-topics': { type: 'boolean' },
-    partition: { type: 'string', multiple: true },
-    to: { type: 'string' },
-    shift: { type: 'string' },
-    'assume-stopped': { type: 'boolean' },
-    yes: { type: 'boolean' },
-    format: { type: 'string' },
-  });
+  const parsed = parseClusterArguments(joinNegativeValues(args), groupDefinition.options);
   const hint = ', or "eddy groups" to list the groups';
   const { subcommand, operands } = selectSubcommand('group', subcommands, parsed, hint);
   const { values } = parsed;
   const [topic, ...otherTopics] = values.topic ?? [];
   if (otherTopics.length > 0) throw new UsageError('group takes one --topic. Run it once per topic');
-  const format = parseFormat(values.format, ['text', 'json']);
+  const format = parseFormat(values.format, groupDefinition.options.format);
   const request = { ...values, group: operands[0] ?? '', topic, format };
   const isChange = subcommand !== subcommands.describe;
   return await withCluster({ ...values, isChange, canDelete: isChange }, (service) =>

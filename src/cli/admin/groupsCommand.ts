@@ -12,6 +12,7 @@ import { printGroupListNote } from '../common/printListNote.ts';
 import { readDeadLetterNotes } from '../common/readDeadLetterNotes.ts';
 import { describeMissingGroup } from '../common/suggestGroup.ts';
 import { formatTable } from '../common/table.ts';
+import { groupsDefinition } from '../definitions/adminDefinitions.ts';
 import {
   addOtherEnds,
   addTerminalNames,
@@ -25,10 +26,10 @@ import {
 import { printTables } from './subcommands.ts';
 
 export async function groupsCommand(args: readonly string[]): Promise<number> {
-  const { values, positionals } = parseClusterArguments(args, { format: { type: 'string' } });
+  const { values, positionals } = parseClusterArguments(args, groupsDefinition.options);
   const [name, ...extra] = positionals;
   if (extra.length > 0) throw new UsageError(`groups takes one group; unexpected: ${extra.join(' ')}`);
-  const format = parseFormat(values.format, ['text', 'json']);
+  const format = parseFormat(values.format, groupsDefinition.options.format);
   return await withCluster(values, async (service) => {
     const exists = name === undefined || (await service.groups()).some(({ groupId }) => groupId === name);
     if (!exists) throw new UsageError(await explainUnlistedGroup(service, name));

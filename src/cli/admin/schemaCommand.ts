@@ -10,6 +10,7 @@ import { parseClusterArguments, withRegistry } from '../common/clusterCommand.ts
 import { parseFormat } from '../common/formats.ts';
 import { getTerminal, ignoreBrokenPipe, printErrorLines } from '../common/output.ts';
 import { formatTable } from '../common/table.ts';
+import { schemaDefinition } from '../definitions/adminDefinitions.ts';
 import { type OutputFormat, parseCount, printResult, printTables, selectSubcommand } from './subcommands.ts';
 
 const maxVersion = 2 ** 31 - 1;
@@ -29,13 +30,13 @@ const subcommands = {
 };
 
 export async function schemaCommand(args: readonly string[]): Promise<number> {
-  const parsed = parseClusterArguments(args, { version: { type: 'string' }, format: { type: 'string' } });
+  const parsed = parseClusterArguments(args, schemaDefinition.options);
   const { subcommand, operands } = selectSubcommand('schema', subcommands, parsed);
   const { values } = parsed;
   const [subject = '', file = ''] = operands;
   const version =
     values.version === 'latest' ? undefined : parseCount('--version', values.version, maxVersion);
-  const format = parseFormat(values.format, ['text', 'json']);
+  const format = parseFormat(values.format, schemaDefinition.options.format);
   const request: SchemaRequest = { subject, file, version: version ?? 'latest', format };
   const isChange = subcommand === subcommands.register;
   return await withRegistry({ ...values, isChange }, (registry) => subcommand.run(registry, request));

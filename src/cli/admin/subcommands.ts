@@ -3,6 +3,7 @@
 import { UsageError } from '../../base/errors.ts';
 import { findSimilarName } from '../../base/text/findSimilarName.ts';
 import { escapeControls, writeStdout, writeStyled } from '../common/output.ts';
+import { connectionOptions } from '../definitions/commandDefinition.ts';
 
 export type OutputFormat = 'text' | 'json';
 
@@ -13,14 +14,7 @@ export interface Subcommand {
   readonly options: readonly string[];
 }
 
-const commonOptions = [
-  'bootstrap-servers',
-  'config',
-  'schema-registry',
-  'apicurio-id',
-  'read-only',
-  'format',
-];
+const commonOptions = [...Object.keys(connectionOptions), 'format'];
 
 /**
  * Returns the selected subcommand and its arguments. An option of another subcommand is an error, so that it

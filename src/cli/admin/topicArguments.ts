@@ -2,6 +2,7 @@
 import { UsageError } from '../../base/errors.ts';
 import { type ClusterArguments, parseClusterArguments } from '../common/clusterCommand.ts';
 import { parseFormat } from '../common/formats.ts';
+import { topicDefinition } from '../definitions/adminDefinitions.ts';
 import { type OutputFormat, parseCount, selectSubcommand } from './subcommands.ts';
 
 const subcommands = {
@@ -31,15 +32,7 @@ export interface TopicArguments {
 
 /** @throws {UsageError} */
 export function parseTopicArguments(args: readonly string[]): TopicArguments {
-  const parsed = parseClusterArguments(args, {
-    partitions: { type: 'string' },
-    'replication-factor': { type: 'string' },
-    set: { type: 'string', multiple: true },
-    unset: { type: 'string', multiple: true },
-    all: { type: 'boolean' },
-    yes: { type: 'boolean' },
-    format: { type: 'string' },
-  });
+  const parsed = parseClusterArguments(args, topicDefinition.options);
   const hint = ', or "eddy topics" to list the topics';
   const { subcommand, operands } = selectSubcommand('topic', subcommands, parsed, hint);
   const { values } = parsed;
@@ -58,7 +51,7 @@ export function parseTopicArguments(args: readonly string[]): TopicArguments {
     unset,
     all: values.all ?? false,
     yes: values.yes ?? false,
-    format: parseFormat(values.format, ['text', 'json']),
+    format: parseFormat(values.format, topicDefinition.options.format),
     cluster: values,
   };
 }

@@ -10,6 +10,7 @@ import { parseFormat } from '../common/formats.ts';
 import { getTerminal, type TerminalInfo } from '../common/output.ts';
 import { printListNote } from '../common/printListNote.ts';
 import { type Cell, formatCount, formatTable } from '../common/table.ts';
+import { topicsDefinition } from '../definitions/adminDefinitions.ts';
 import { printTables } from './subcommands.ts';
 
 interface TopicRow {
@@ -22,10 +23,10 @@ interface TopicRow {
 }
 
 export async function topicsCommand(args: readonly string[]): Promise<number> {
-  const { values, positionals } = parseClusterArguments(args, { format: { type: 'string' } });
+  const { values, positionals } = parseClusterArguments(args, topicsDefinition.options);
   if (positionals.length > 0)
     throw new UsageError(`topics takes no arguments; unexpected: ${positionals[0]}`);
-  const format = parseFormat(values.format, ['text', 'json']);
+  const format = parseFormat(values.format, topicsDefinition.options.format);
   return await withCluster(values, async (service) => {
     const cluster = await service.metadata();
     const userTopics = cluster.topics

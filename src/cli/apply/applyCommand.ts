@@ -26,15 +26,10 @@ import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts'
 import { confirm } from '../common/confirm.ts';
 import { parseFormat } from '../common/formats.ts';
 import { ignoreBrokenPipe, printError, writeStdout } from '../common/output.ts';
+import { applyDefinition } from '../definitions/projectDefinitions.ts';
 import { getLocalAddresses } from './localAddresses.ts';
 
-const options = {
-  file: { type: 'string' },
-  yes: { type: 'boolean' },
-  seed: { type: 'boolean' },
-  env: { type: 'string' },
-  format: { type: 'string' },
-} as const;
+const { options } = applyDefinition;
 
 export async function applyCommand(args: readonly string[]): Promise<number> {
   ignoreBrokenPipe();
@@ -42,7 +37,7 @@ export async function applyCommand(args: readonly string[]): Promise<number> {
   if (positionals.length > 0)
     throw new UsageError(`unexpected argument: ${positionals[0]}. To select a cluster file, use --file FILE`);
   if (values.env !== undefined && !values.seed) throw new UsageError('--env requires --seed');
-  const isJson = parseFormat(values.format, ['text', 'json']) === 'json';
+  const isJson = parseFormat(values.format, options.format) === 'json';
   const path = values.file ?? (await findClusterFile(process.cwd()));
   if (path === undefined)
     throw new UsageError(`no ${clusterFilePath} in this folder or above it. Create one, or use --file FILE`);

@@ -1,19 +1,17 @@
 /** Parses and validates the authorization options of the `broker` command. */
 
 import { UsageError } from '../../base/errors.ts';
+import type { OptionValues } from '../../base/process/optionTable.ts';
 import type { AuthorizerSettings } from '../../cluster/server/control.ts';
-
-export interface AuthorizerArguments {
-  readonly authorizer?: boolean | undefined;
-  readonly 'super-user'?: readonly string[] | undefined;
-  readonly 'allow-everyone-if-no-acl-found'?: boolean | undefined;
-}
+import type { securityOptions } from '../definitions/brokerDefinitions.ts';
 
 /**
  * Returns undefined if authorization is off.
  * @throws {UsageError}
  */
-export function parseAuthorizer(values: AuthorizerArguments): AuthorizerSettings | undefined {
+export function parseAuthorizer(
+  values: OptionValues<typeof securityOptions>,
+): AuthorizerSettings | undefined {
   const { 'super-user': users = [], 'allow-everyone-if-no-acl-found': allowsWithoutAcl = false } = values;
   if (values.authorizer !== true) {
     if (users.length > 0) throw new UsageError('--super-user requires --authorizer');

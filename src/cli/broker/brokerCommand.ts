@@ -2,6 +2,7 @@
 
 import { createInterface } from 'node:readline';
 import { errorMessage, errorStack, UsageError } from '../../base/errors.ts';
+import type { OptionValues } from '../../base/process/optionTable.ts';
 import { parseOptions } from '../../base/process/parseOptions.ts';
 import type {
   AdditionalListener,
@@ -17,7 +18,9 @@ import { addFileListeners } from '../../services/project/addFileListeners.ts';
 import { addInternalUser } from '../../services/project/internalUser.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
 import type { ExplicitOptions } from '../../services/project/mergeServerOptions.ts';
+import { parseChoice } from '../common/formats.ts';
 import { printError } from '../common/output.ts';
+import { brokerDefinition } from '../definitions/brokerDefinitions.ts';
 import { ClusterRecorder, type InProcessControl } from '../launch/clusterRecorder.ts';
 import {
   type LaunchedCluster,
@@ -25,14 +28,7 @@ import {
   mergeArguments,
   selectClusterFile,
 } from '../launch/launchCluster.ts';
-import {
-  parseIntegerOption,
-  parsePort,
-  parseSchema,
-  parseStartArguments,
-  type StartArguments,
-} from '../launch/startArguments.ts';
-import { sharedStartOptions } from '../launch/startOptions.ts';
+import { parseIntegerOption, parsePort, parseSchema, parseStartArguments } from '../launch/startArguments.ts';
 import {
   announceUi,
   parseUiOrigin,
@@ -40,15 +36,16 @@ import {
   type RunningUi,
   type UiAddress,
 } from '../launch/uiArguments.ts';
-import { parseSecurity, type SecurityArguments } from './securityArguments.ts';
-import { tokenOptions } from './tokenArguments.ts';
+import { parseSecurity } from './securityArguments.ts';
+
+type BrokerOptionValues = OptionValues<typeof brokerDefinition.options>;
 
 const minLimitMebibytes = 16;
 const maxLimitMebibytes = 1_048_576;
 
 /** Starts the cluster and returns. The cluster runs until it receives a signal or `quit`. */
 export async function brokerCommand(args: readonly string[]): Promise<void> {
-  const values = parseBrokerOptions(args);
+  const { values } = parseOptions({ args: [...args], options: brokerDefinition.options });
   const explicit = parseExplicitOptions(values.dev ? { ...values, 'fast-rejoin': true } : values);
   if (values.dev && values['no-process-lookup'])
     printError('--dev cannot detect debuggers with --no-process-lookup, so it only turns on fast rejoin');
@@ -70,7 +67,12 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
   const uiAccess = values.ui && file === undefined ? addInternalUser(options) : undefined;
   const recorder = values.ui ? new ClusterRecorder() : undefined;
   const cluster = await launchCluster(
-    { file, options: uiAccess?.options ?? options, schemas, allowsDeletion: values['allow-deletion'] },
+    {
+      file,
+      options: uiAccess?.options ?? options,
+      schemas,
+      allowsDeletion: values['allow-deletion'] === true,
+    },
     {
       ...recorder?.host,
       createTopicPolicy: (name) => namingGuard.validate(name),
@@ -82,7 +84,7 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
       memoryChanged: () => {},
     },
   );
-  cluster.server.holds.setDebuggedProcesses(values.dev);
+  cluster.server.holds.setDebuggedProcesses(values.dev === true);
   if (values['hold-paused-clients']) cluster.server.setHold('always');
   const { bootstrapServers, registryUrl } = cluster;
   const control = recorder?.attach(cluster.server);
@@ -91,10 +93,10 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
   process.stdout.write(`ready ${bootstrapServers.join(',')}\n`);
   if (registryUrl !== undefined) process.stdout.write(`registry ${registryUrl}\n`);
   printListeners(options);
-  if (ui !== undefined) announceUi(ui, values['no-open']);
+  if (ui !== undefined) announceUi(ui, values['no-open'] === true);
   if (hasStrayDirectories)
     log('to restore the directories that were moved aside, start once with --restore-strays');
-  runUntilStopped(cluster, file, ui, control, values['stop-with-stdin']);
+  runUntilStopped(cluster, file, ui, control, values['stop-with-stdin'] === true);
 }
 
 function runUntilStopped(
@@ -198,7 +200,7 @@ function parseExplicitOptions(values: BrokerOptionValues): ExplicitOptions {
   const memoryLimit = parseLimit(values['memory-limit'], '--memory-limit');
   const usesNoFiles = values['disk-limit'] === '0' && directory === undefined;
   const diskLimit = usesNoFiles ? 0 : parseLimit(values['disk-limit'], '--disk-limit');
-  const restoresStrays = values['restore-strays'];
+  const restoresStrays = values['restore-strays'] === true;
   for (const [option, isGiven] of [
     ['--flush', flush !== undefined],
     ['--restore-strays', restoresStrays],
@@ -212,64 +214,15 @@ function parseExplicitOptions(values: BrokerOptionValues): ExplicitOptions {
     memoryLimitMebibytes: memoryLimit,
     diskLimitMebibytes: diskLimit,
     ...(directory !== undefined && {
-      storage: { directory, flush: parseFlush(flush ?? 'os'), restoresStrays },
+      storage: {
+        directory,
+        flush: parseFlush(flush),
+        restoresStrays,
+      },
     }),
     security: parseSecurity(values),
     ...(advertise !== undefined && { advertisedHost: advertise }),
   };
-}
-
-interface BrokerOptionValues extends SecurityArguments, StartArguments {
-  readonly 'schema-registry'?: string | undefined;
-  readonly 'memory-limit'?: string | undefined;
-  readonly 'disk-limit'?: string | undefined;
-  readonly 'data-dir'?: string | undefined;
-  readonly flush?: string | undefined;
-  readonly advertise?: string | undefined;
-  readonly 'enforce-naming': boolean;
-  readonly 'restore-strays': boolean;
-  readonly 'allow-deletion': boolean;
-  readonly 'stop-with-stdin': boolean;
-  readonly dev: boolean;
-  readonly 'hold-paused-clients': boolean;
-  readonly ui: boolean;
-  readonly 'ui-port'?: string | undefined;
-  readonly 'ui-origin'?: string | undefined;
-  readonly 'no-open': boolean;
-}
-
-function parseBrokerOptions(args: readonly string[]): BrokerOptionValues {
-  return parseOptions({
-    args: [...args],
-    options: {
-      ...sharedStartOptions,
-      'schema-registry': { type: 'string' },
-      'memory-limit': { type: 'string' },
-      'disk-limit': { type: 'string' },
-      'data-dir': { type: 'string' },
-      flush: { type: 'string' },
-      'restore-strays': { type: 'boolean', default: false },
-      'allow-deletion': { type: 'boolean', default: false },
-      tls: { type: 'string' },
-      'tls-client-ca': { type: 'string' },
-      sasl: { type: 'string', multiple: true },
-      user: { type: 'string', multiple: true },
-      'max-reauth-ms': { type: 'string' },
-      ...tokenOptions,
-      authorizer: { type: 'boolean' },
-      'super-user': { type: 'string', multiple: true },
-      'allow-everyone-if-no-acl-found': { type: 'boolean' },
-      advertise: { type: 'string' },
-      'enforce-naming': { type: 'boolean', default: false },
-      'stop-with-stdin': { type: 'boolean', default: false },
-      dev: { type: 'boolean', default: false },
-      'hold-paused-clients': { type: 'boolean', default: false },
-      ui: { type: 'boolean', default: false },
-      'ui-port': { type: 'string' },
-      'ui-origin': { type: 'string' },
-      'no-open': { type: 'boolean', default: false },
-    },
-  }).values;
 }
 
 function parseLimit(text: string | undefined, option: string): number | undefined {
@@ -277,7 +230,7 @@ function parseLimit(text: string | undefined, option: string): number | undefine
   return parseIntegerOption(text, option, minLimitMebibytes, maxLimitMebibytes);
 }
 
-function parseFlush(text: string): FlushPolicy {
-  if (text === 'os' || text === 'always') return text;
-  throw new UsageError(`--flush ${text}: expected os or always`);
+function parseFlush(text: string | undefined): FlushPolicy {
+  const { flush } = brokerDefinition.options;
+  return parseChoice('--flush', text ?? flush.fallback, flush);
 }

@@ -6,18 +6,14 @@
 import { readFileSync } from 'node:fs';
 import { createSecureContext } from 'node:tls';
 import { errorMessage, UsageError } from '../../base/errors.ts';
+import type { OptionValues } from '../../base/process/optionTable.ts';
 import { decodeText } from '../../base/text/decodeText.ts';
 import type { ListenerSecurity, SaslMechanismName } from '../../cluster/server/control.ts';
-import { type AuthorizerArguments, parseAuthorizer } from './authorizerArguments.ts';
-import { findTokenOption, parseTokens, type TokenArguments } from './tokenArguments.ts';
+import type { securityOptions } from '../definitions/brokerDefinitions.ts';
+import { parseAuthorizer } from './authorizerArguments.ts';
+import { findTokenOption, parseTokens } from './tokenArguments.ts';
 
-export interface SecurityArguments extends AuthorizerArguments, TokenArguments {
-  readonly tls?: string | undefined;
-  readonly 'tls-client-ca'?: string | undefined;
-  readonly sasl?: readonly string[] | undefined;
-  readonly user?: readonly string[] | undefined;
-  readonly 'max-reauth-ms'?: string | undefined;
-}
+export type SecurityArguments = OptionValues<typeof securityOptions>;
 
 const mechanisms: Readonly<Record<string, SaslMechanismName>> = {
   plain: 'PLAIN',

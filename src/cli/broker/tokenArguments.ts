@@ -2,30 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { errorMessage, UsageError } from '../../base/errors.ts';
+import type { OptionValues } from '../../base/process/optionTable.ts';
 import { decodeTextOrEmpty } from '../../base/text/decodeText.ts';
 import { parseTokenKeys } from '../../client/auth/tokenKeys.ts';
 import type { TokenSettings } from '../../cluster/server/control.ts';
+import { tokenOptions } from '../definitions/brokerDefinitions.ts';
 
-export interface TokenArguments {
-  readonly 'token-keys'?: readonly string[] | undefined;
-  readonly 'token-secret'?: readonly string[] | undefined;
-  readonly 'token-issuer'?: string | undefined;
-  readonly 'token-audience'?: readonly string[] | undefined;
-  readonly 'token-scope'?: readonly string[] | undefined;
-  readonly 'token-principal-claim'?: string | undefined;
-  readonly 'token-scope-claim'?: string | undefined;
-}
-
-/** The option definitions for `parseArgs`. */
-export const tokenOptions = {
-  'token-keys': { type: 'string', multiple: true },
-  'token-secret': { type: 'string', multiple: true },
-  'token-issuer': { type: 'string' },
-  'token-audience': { type: 'string', multiple: true },
-  'token-scope': { type: 'string', multiple: true },
-  'token-principal-claim': { type: 'string' },
-  'token-scope-claim': { type: 'string' },
-} as const;
+type TokenArguments = OptionValues<typeof tokenOptions>;
 
 /** Returns the first token option that is set, so that the caller can reject it when OAUTHBEARER is off. */
 export function findTokenOption(values: TokenArguments): string | undefined {

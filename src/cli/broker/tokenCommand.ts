@@ -7,21 +7,10 @@ import { parseOptions } from '../../base/process/parseOptions.ts';
 import { decodeTextOrEmpty } from '../../base/text/decodeText.ts';
 import { signToken } from '../../client/auth/signToken.ts';
 import { writeStdout } from '../common/output.ts';
-
-const options = {
-  user: { type: 'string' },
-  secret: { type: 'string' },
-  key: { type: 'string' },
-  'key-id': { type: 'string' },
-  issuer: { type: 'string' },
-  audience: { type: 'string', multiple: true },
-  scope: { type: 'string', multiple: true },
-  claim: { type: 'string', multiple: true },
-  lifetime: { type: 'string', default: '3600' },
-} as const;
+import { tokenDefinition } from '../definitions/brokerDefinitions.ts';
 
 export async function tokenCommand(args: readonly string[]): Promise<number> {
-  const values = parseOptions({ args: [...args], options }).values;
+  const values = parseOptions({ args: [...args], options: tokenDefinition.options }).values;
   const { user, issuer, audience, scope, claim = [] } = values;
   if (user === undefined || user === '') throw new UsageError('token requires --user NAME');
   const lifetimeSeconds = Number(values.lifetime);

@@ -1,8 +1,8 @@
 /** Shared code for the commands that connect to a cluster: the connection options and error reporting. */
 
-import type { ParseArgsConfig } from 'node:util';
 import { errorMessage, UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
+import type { OptionTable } from '../../base/process/optionTable.ts';
 import { parseOptions } from '../../base/process/parseOptions.ts';
 import { ClusterClient } from '../../client/clusterClient.ts';
 import type { ClusterService, ProduceOptions } from '../../client/clusterService.ts';
@@ -18,7 +18,7 @@ import { registryVariable, serversVariable } from '../../services/project/cluste
 import { formatFinding } from '../../services/savedClusters/formatFinding.ts';
 import { checkClusterOwner } from './checkClusterOwner.ts';
 import { printError, printErrorLines } from './output.ts';
-import { findReadOnlyReason, readOnlyOption } from './readOnlyOption.ts';
+import { findReadOnlyReason } from './readOnlyOption.ts';
 import {
   type ClusterSelection,
   getProcessContext,
@@ -26,18 +26,6 @@ import {
   resolveCluster,
   resolveRegistry,
 } from './resolveCluster.ts';
-
-/**
- * The connection options. Every command that connects to a cluster accepts them in addition to its own
- * options.
- */
-const clusterOptions = {
-  ...readOnlyOption,
-  'bootstrap-servers': { type: 'string' },
-  config: { type: 'string' },
-  'schema-registry': { type: 'string' },
-  'apicurio-id': { type: 'string' },
-} as const;
 
 export interface ClusterArguments extends ClusterSelection {
   /** If true, the address is printed on standard error before the command runs. */
@@ -55,7 +43,7 @@ export interface ClusterArguments extends ClusterSelection {
 }
 
 /** @throws {UsageError} */
-export function parseClusterArguments<Options extends NonNullable<ParseArgsConfig['options']>>(
+export function parseClusterArguments<Options extends OptionTable>(
   args: readonly string[],
   options: Options,
 ) {
@@ -64,7 +52,7 @@ export function parseClusterArguments<Options extends NonNullable<ParseArgsConfi
   const renamed = args.map((argument, index) =>
     index < optionCount ? argument.replace(/^--bootstrap-server(?==|$)/, '--bootstrap-servers') : argument,
   );
-  return parseOptions({ args: renamed, allowPositionals: true, options: { ...clusterOptions, ...options } });
+  return parseOptions({ args: renamed, allowPositionals: true, options });
 }
 
 /** A client that prints its address before it sends the first message. */

@@ -1,15 +1,20 @@
-/** Parses the `--format` option. */
+/** Parses `--format`, and the other options that have a few choices. */
 import { UsageError } from '../../base/errors.ts';
 
-/**
- * The first entry of `formats` is the default.
- * @throws {UsageError}
- */
-export function parseFormat<Format extends string>(
-  text: string | undefined,
-  formats: readonly [Format, ...Format[]],
-): Format {
-  const format = text === undefined ? formats[0] : formats.find((candidate) => candidate === text);
+interface WithChoices<Choice> {
+  readonly choices: readonly Choice[];
+}
+
+/** @throws {UsageError} */
+export function parseFormat<Format extends string>(text: string, { choices }: WithChoices<Format>): Format {
+  const format = choices.find((candidate) => candidate === text);
   if (format !== undefined) return format;
-  throw new UsageError(`--format: expected ${formats.join(' or ')}, got "${text}"`);
+  throw new UsageError(`--format: expected ${choices.join(' or ')}, got "${text}"`);
+}
+
+/** @throws {UsageError} */
+export function parseChoice<Choice>(option: string, text: string, { choices }: WithChoices<Choice>): Choice {
+  const choice = choices.find((candidate) => candidate === text);
+  if (choice !== undefined) return choice;
+  throw new UsageError(`${option} ${text}: expected ${choices.join(' or ')}`);
 }

@@ -1,8 +1,6 @@
 /** The option `--read-only` and its environment variable. */
 import { UsageError } from '../../base/errors.ts';
 
-export const readOnlyOption = { 'read-only': { type: 'boolean' } } as const;
-
 export interface ReadOnlyArguments {
   readonly 'read-only'?: boolean | undefined;
 }

@@ -1,18 +1,15 @@
-/** The options of `publish` and `run` that select the partitioner and the compression. */
+/** Parses the options of `publish` and `run` that select the partitioner and the compression. */
 
 import { errorMessage, UsageError } from '../../base/errors.ts';
+import type { OptionValues } from '../../base/process/optionTable.ts';
 import { compressionChoices, requireCodec } from '../../client/produce/send/batchCompression.ts';
 import { partitionerChoices, type SendChoices } from '../../client/produce/send/sendSettings.ts';
 import type { Remedy } from '../../formats/messages/remedy.ts';
+import type { sendOptions } from '../definitions/sendDefinitions.ts';
 import { appendFlags } from './commandLineOptions.ts';
 import { printError } from './output.ts';
 
-export const sendOptions = {
-  partitioner: { type: 'string' },
-  compression: { type: 'string' },
-} as const;
-
-type SendArguments = { readonly [Name in keyof typeof sendOptions]?: string | undefined };
+type SendArguments = OptionValues<typeof sendOptions>;
 
 /** @throws {UsageError} */
 export function parseSendChoices(values: SendArguments): SendChoices {

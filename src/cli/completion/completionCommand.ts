@@ -4,7 +4,8 @@ import { UsageError } from '../../base/errors.ts';
 import { parseOptions } from '../../base/process/parseOptions.ts';
 import { printResult } from '../admin/subcommands.ts';
 import { parseFormat } from '../common/formats.ts';
-import { commandHelps } from '../help/help.ts';
+import { completionDefinition } from '../definitions/toolDefinitions.ts';
+import { commandDefinitions } from '../help/help.ts';
 import { toCompletion } from './completionTable.ts';
 import { shellScripts } from './shellScripts.ts';
 
@@ -12,9 +13,9 @@ export async function completionCommand(args: readonly string[]): Promise<number
   const { values, positionals } = parseOptions({
     args: [...args],
     allowPositionals: true,
-    options: { format: { type: 'string' } },
+    options: completionDefinition.options,
   });
-  const format = parseFormat(values.format, ['text', 'json']);
+  const format = parseFormat(values.format, completionDefinition.options.format);
   const shell = positionals.join(' ');
   const generate = shellScripts.get(shell);
   // The JSON is the same for all shells, so it does not need one.
@@ -22,7 +23,7 @@ export async function completionCommand(args: readonly string[]): Promise<number
     const problem = shell === '' ? 'missing shell' : `unknown shell: ${shell}`;
     throw new UsageError(`${problem}. Use "eddy completion ${[...shellScripts.keys()].join('|')}"`);
   }
-  const table = commandHelps.map(([command, help]) => toCompletion(command, help));
+  const table = commandDefinitions.map(([command, definition]) => toCompletion(command, definition));
   await printResult(format, table, generate?.(table) ?? '');
   return 0;
 }

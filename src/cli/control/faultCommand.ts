@@ -7,12 +7,13 @@ import { type FaultCommand, parseFaultCommand } from '../../cluster/server/reque
 import { waitForBroker } from '../../cluster/server/requests/waitForBroker.ts';
 import { parseClusterArguments } from '../common/clusterCommand.ts';
 import { printError, writeStdout } from '../common/output.ts';
+import { faultDefinition } from '../definitions/controlDefinitions.ts';
 import { withControl } from './withControl.ts';
 
 const startTimeoutSeconds = 30;
 
 export async function faultCommand(args: readonly string[]): Promise<number> {
-  const { values, positionals } = parseClusterArguments(args, {});
+  const { values, positionals } = parseClusterArguments(args, faultDefinition.options);
   const words = positionals.join(' ').match(/\S+/g);
   if (words === null) throw new UsageError('missing fault. Name it, as in "eddy fault kill 2"');
   return await withControl({ ...values, isChange: true }, async ({ control, status }) => {

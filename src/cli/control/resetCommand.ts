@@ -14,12 +14,11 @@ import { printPreview } from '../admin/subcommands.ts';
 import { parseClusterArguments } from '../common/clusterCommand.ts';
 import { confirm } from '../common/confirm.ts';
 import { printError, writeStdout } from '../common/output.ts';
+import { resetDefinition } from '../definitions/controlDefinitions.ts';
 import { type ControlledCluster, withControl } from './withControl.ts';
 
-const options = { yes: { type: 'boolean' } } as const;
-
 export async function resetCommand(args: readonly string[]): Promise<number> {
-  const { values, positionals } = parseClusterArguments(args, options);
+  const { values, positionals } = parseClusterArguments(args, resetDefinition.options);
   if (positionals.length > 0)
     throw new UsageError(
       `unexpected argument: ${positionals[0]}. reset empties all topics. For offsets, use "eddy group reset"`,

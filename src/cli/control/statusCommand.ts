@@ -4,15 +4,16 @@ import { formatStatus, toStatusJson } from '../../cluster/server/requests/format
 import { printResult } from '../admin/subcommands.ts';
 import { parseClusterArguments } from '../common/clusterCommand.ts';
 import { parseFormat } from '../common/formats.ts';
+import { statusDefinition } from '../definitions/controlDefinitions.ts';
 import { printClients } from './printClients.ts';
 import { withControl } from './withControl.ts';
 
-const options = { format: { type: 'string' }, clients: { type: 'boolean' } } as const;
+const { options } = statusDefinition;
 
 export async function statusCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseClusterArguments(args, options);
   if (positionals.length > 0) throw new UsageError(`unexpected argument: ${positionals[0]}`);
-  const format = parseFormat(values.format, ['text', 'json']);
+  const format = parseFormat(values.format, options.format);
   return await withControl(values, async ({ control, status }) => {
     if (values.clients) await printClients(control, format);
     else await printResult(format, [toStatusJson(status)], formatStatus(status));

@@ -36,12 +36,9 @@ import { describeFindingCommands } from '../common/messageCommands.ts';
 import { openTerminalNames } from '../common/openTerminalNames.ts';
 import { ignoreBrokenPipe, printError, writeStdout } from '../common/output.ts';
 import { readDeadLetterNotes } from '../common/readDeadLetterNotes.ts';
+import { doctorDefinition } from '../definitions/consumerDefinitions.ts';
 
-const options = {
-  duration: { type: 'string' },
-  file: { type: 'string' },
-  format: { type: 'string' },
-} as const;
+const { options } = doctorDefinition;
 
 /** Rules report a state only after it has lasted for up to 20 seconds. */
 const defaultDurationMs = 30_000;
@@ -53,7 +50,7 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
   ignoreBrokenPipe();
   const { values, positionals } = parseClusterArguments(args, options);
   if (positionals.length > 0) throw new UsageError(`unexpected argument: ${positionals[0]}`);
-  const format = parseFormat(values.format, ['text', 'json']);
+  const format = parseFormat(values.format, options.format);
   const durationMs =
     values.duration === undefined ? undefined : parseDurationOption('--duration', values.duration);
   const path = values.file ?? (await findClusterFile(process.cwd()));

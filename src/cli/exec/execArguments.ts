@@ -2,12 +2,7 @@
  * Separates the options of `exec` from the command that it runs. Every start of Eddy loads this file to
  * detect `--help`, so it must not import the cluster's code.
  */
-import { startOptions } from '../launch/startOptions.ts';
-
-export const execOptions = {
-  ...startOptions,
-  'fail-on-findings': { type: 'boolean', default: false },
-} as const;
+import { execDefinition } from '../definitions/execDefinition.ts';
 
 export interface ExecArguments {
   /** Eddy's options and their values, which are not validated yet. */
@@ -30,7 +25,7 @@ export function splitExecArguments(args: readonly string[]): ExecArguments {
 }
 
 function takesValue(argument: string | undefined): boolean {
-  return Object.entries(execOptions).some(
+  return Object.entries(execDefinition.options).some(
     ([name, { type }]) => argument === `--${name}` && type === 'string',
   );
 }

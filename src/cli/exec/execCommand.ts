@@ -11,8 +11,9 @@ import { getClusterVariables, registryVariable } from '../../services/project/cl
 import { findProjectFolder } from '../../services/project/findProjectFolder.ts';
 import { countOf } from '../admin/subcommands.ts';
 import { ignoreBrokenPipe, printError, printErrorLines } from '../common/output.ts';
+import { execDefinition } from '../definitions/execDefinition.ts';
 import { type RunCluster, startRunCluster } from '../launch/runCluster.ts';
-import { execOptions, splitExecArguments } from './execArguments.ts';
+import { splitExecArguments } from './execArguments.ts';
 import { formatCmdLine } from './formatCmdLine.ts';
 
 /** These exit codes follow the conventions of POSIX shells. */
@@ -24,7 +25,7 @@ const isWindows = process.platform === 'win32';
 
 export async function execCommand(args: readonly string[]): Promise<number> {
   const { optionArgs, command } = splitExecArguments(args);
-  const { values } = parseOptions({ args: [...optionArgs], options: execOptions });
+  const { values } = parseOptions({ args: [...optionArgs], options: execDefinition.options });
   const [program, ...programArgs] = command;
   if (program === undefined || program === '')
     throw new UsageError('missing command. Write it after the options, as in "eddy exec -- mvn test"');

@@ -30,13 +30,7 @@ import { ClusterFileError, loadClusterFile } from '../../services/project/loadCl
 import { type PromptStreams, prompt } from '../common/confirm.ts';
 import { escapeControls, getTerminal, printError, writeStdout, writeStyled } from '../common/output.ts';
 import { withCodeProgress } from '../common/withCodeProgress.ts';
-
-const options = {
-  from: { type: 'string', multiple: true },
-  force: { type: 'boolean' },
-  'add-topics': { type: 'boolean' },
-  'override-only': { type: 'boolean' },
-} as const;
+import { initDefinition } from '../definitions/projectDefinitions.ts';
 
 export interface InitDependencies {
   /** Without a terminal, the command does not prompt. */
@@ -80,7 +74,7 @@ export async function initFolder(
   args: readonly string[],
   dependencies: InitDependencies = {},
 ): Promise<string> {
-  const { values } = parseOptions({ args: [...args], options });
+  const { values } = parseOptions({ args: [...args], options: initDefinition.options });
   const { force, 'add-topics': hasAddTopics, 'override-only': isOverrideOnly } = values;
   if (hasAddTopics && isOverrideOnly) throw new UsageError('use either --add-topics or --override-only');
   const from = values.from ?? (hasAddTopics || isOverrideOnly ? readImportedFiles(root) : undefined);

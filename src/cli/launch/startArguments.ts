@@ -1,27 +1,17 @@
 /** Parses the cluster options that `broker`, `run` and `exec` share. */
 
 import { UsageError } from '../../base/errors.ts';
+import type { OptionValues } from '../../base/process/optionTable.ts';
 import { validateBrokerConfig } from '../../cluster/server/validateConfigs.ts';
 import type { ExplicitOptions, ExplicitTopic } from '../../services/project/mergeServerOptions.ts';
+import type { startOptions } from '../definitions/execDefinition.ts';
 import type { InitialSchema } from './initialSchemas.ts';
 
 const maxBrokers = 9;
 const maxPort = 65_535;
 
-export interface FileArguments {
-  readonly file?: string | undefined;
-  readonly 'no-file'?: boolean | undefined;
-}
-
-export interface StartArguments extends FileArguments {
-  readonly port?: string | undefined;
-  readonly brokers?: string | undefined;
-  readonly topic?: readonly string[] | undefined;
-  readonly schema?: readonly string[] | undefined;
-  readonly set?: readonly string[] | undefined;
-  readonly 'fast-rejoin'?: boolean | undefined;
-  readonly 'no-process-lookup'?: boolean | undefined;
-}
+export type FileArguments = Pick<StartArguments, 'file' | 'no-file'>;
+export type StartArguments = OptionValues<typeof startOptions>;
 
 /** @throws {UsageError} */
 export function parseStartArguments({

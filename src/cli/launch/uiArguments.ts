@@ -1,8 +1,7 @@
 /** The options and the output that `ui` and `broker --ui` share. */
 import { UsageError } from '../../base/errors.ts';
+import { defaultUiPort } from '../definitions/toolDefinitions.ts';
 import { parsePort } from './startArguments.ts';
-
-export const defaultUiPort = 9280;
 
 export interface UiAddress {
   readonly port: number;
@@ -21,7 +20,7 @@ export interface RunningUi {
 }
 
 export function parseUiPort(text: string | undefined, option: string): number {
-  return parsePort(text, option) ?? defaultUiPort;
+  return parsePort(text, option) ?? Number(defaultUiPort);
 }
 
 /** Returns the origin in the form that a browser sends. */

@@ -5,19 +5,13 @@ import { parseOptions } from '../../base/process/parseOptions.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import { readClientConfig } from '../common/clientConfig.ts';
 import { printError } from '../common/output.ts';
-import { findReadOnlyReason, readOnlyOption } from '../common/readOnlyOption.ts';
+import { findReadOnlyReason } from '../common/readOnlyOption.ts';
+import { mcpDefinition } from '../definitions/toolDefinitions.ts';
 import { startRunCluster } from '../launch/runCluster.ts';
 import { joinCluster } from './joinCluster.ts';
 
-const options = {
-  ...readOnlyOption,
-  workspace: { type: 'string', default: '.' },
-  cluster: { type: 'string', multiple: true },
-  'allow-writes': { type: 'string', multiple: true },
-} as const;
-
 export async function mcpCommand(args: readonly string[]): Promise<number> {
-  const { values } = parseOptions({ args: [...args], options });
+  const { values } = parseOptions({ args: [...args], options: mcpDefinition.options });
   const { workspace, cluster = [], 'allow-writes': writableNames = [] } = values;
   if (!(await stat(workspace).catch(() => undefined))?.isDirectory())
     throw new UsageError(`--workspace ${workspace}: expected an existing folder`);

@@ -9,6 +9,7 @@ import { resolve } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
+import type { OptionValues } from '../../base/process/optionTable.ts';
 import { isKnownEncoding } from '../../base/text/decodeText.ts';
 import { findSimilarName } from '../../base/text/findSimilarName.ts';
 import { getEncodingName, normalizeEncoding, type TextEncoding } from '../../base/text/textEncoding.ts';
@@ -31,26 +32,21 @@ import type { PublishWarning } from '../../client/produce/stages/publishStage.ts
 import { listRemedies } from '../../client/produce/stages/topicLimits.ts';
 import type { StreamPublishFailure } from '../../client/produce/streamPublisher.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
-import {
-  type InputFormat,
-  inputFormats,
-  isToolFormat,
-  toolNames,
-} from '../../formats/messages/input/inputFormat.ts';
+import { type InputFormat, isToolFormat, toolNames } from '../../formats/messages/input/inputFormat.ts';
 import { LineError } from '../../formats/messages/lineError.ts';
 import { describeKafkaError } from '../../services/savedClusters/failure.ts';
 import { isUnreachable, parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
 import { appendFlags, commandLineOptions } from '../common/commandLineOptions.ts';
 import { parseDurationOption } from '../common/durationOption.ts';
 import { consoleInputHint, isEditorConsole } from '../common/editorConsole.ts';
-import { parseFormat } from '../common/formats.ts';
+import { parseChoice, parseFormat } from '../common/formats.ts';
 import { limitYoungGeneration } from '../common/limitYoungGeneration.ts';
 import { ignoreBrokenPipe, printError, writeStdout } from '../common/output.ts';
-import { schemaOptions } from '../common/schemaOptions.ts';
-import { parseSendChoices, printSendWarning, sendOptions } from '../common/sendOptions.ts';
+import { parseSendChoices, printSendWarning } from '../common/sendOptions.ts';
 import { clearProgress, formatMessageCount, showProgress } from '../common/terminalProgress.ts';
+import { publishDefinition } from '../definitions/sendDefinitions.ts';
 import type { OutcomeReporter } from './outcomeReporter.ts';
-import { overrideOptions, parseOverrides, parseSeparatorOption } from './publishOverrides.ts';
+import { parseOverrides, parseSeparatorOption } from './publishOverrides.ts';
 import { readTerminal } from './terminalInput.ts';
 import { WaitingNotice } from './waitingNotice.ts';
 import { createWorkspaceRowTypeFinder } from './workspaceRowTypes.ts';
@@ -78,28 +74,7 @@ const progressIntervalMs = 200;
 /** The exit code that shells use for Ctrl+C. */
 const interruptedExitCode = 130;
 
-const options = {
-  'keep-partition': { type: 'boolean', default: false },
-  format: { type: 'string' },
-  encoding: { type: 'string' },
-  separator: { type: 'string' },
-  'pad-rows': { type: 'boolean' },
-  timestamp: { type: 'string' },
-  workspace: { type: 'string' },
-  ...overrideOptions,
-  ...sendOptions,
-  ...schemaOptions,
-  'key-format': { type: 'string' },
-  'value-format': { type: 'string' },
-  'reset-retries': { type: 'boolean', default: false },
-  'map-schema-ids': { type: 'boolean' },
-  'no-map-schema-ids': { type: 'boolean' },
-  'schema-id': { type: 'boolean' },
-  'no-schema-id': { type: 'boolean', default: false },
-  wait: { type: 'boolean', default: false },
-  group: { type: 'string', multiple: true },
-  timeout: { type: 'string' },
-} as const;
+const { options } = publishDefinition;
 
 export async function publishCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseClusterArguments(args, options);
@@ -111,12 +86,11 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   const keepsPartition = values['keep-partition'] || overrides.partition !== undefined;
   const sendChoices = parseSendChoices(values);
   const query = { topic, file: file === '-' ? undefined : file, ...sendChoices };
-  const format = values.format === undefined ? undefined : parseFormat(values.format, inputFormats);
+  const format = values.format === undefined ? undefined : parseFormat(values.format, options.format);
   const encoding = values.encoding === undefined ? undefined : parseEncoding(values.encoding);
   const separator = parseSeparatorOption(values);
-  const { timestamp = values['reset-retries'] ? 'now' : 'keep' } = values;
-  if (timestamp !== 'now' && timestamp !== 'keep')
-    throw new UsageError(`--timestamp ${timestamp}: expected now or keep`);
+  const defaultTimestamp = values['reset-retries'] ? 'now' : 'keep';
+  const timestamp = parseChoice('--timestamp', values.timestamp ?? defaultTimestamp, options.timestamp);
   for (const name of ['map-schema-ids', 'schema-id'] as const)
     if (values[name] && values[`no-${name}`]) throw new UsageError(`use either --${name} or --no-${name}`);
   const waitOptions = parseWaitOptions(values);
@@ -171,11 +145,15 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   });
 }
 
-function parseWaitOptions(values: { wait: boolean; timeout?: string; group?: string[]; workspace?: string }) {
+function parseWaitOptions(values: OptionValues<typeof options>) {
   const { wait, timeout, group, workspace } = values;
   if (timeout !== undefined && !wait) throw new UsageError('--timeout requires --wait');
   if (group !== undefined && !wait) throw new UsageError('--group requires --wait');
-  return { timeoutMs: parseDurationOption('--timeout', timeout ?? '30s'), groups: group ?? [], workspace };
+  return {
+    timeoutMs: parseDurationOption('--timeout', timeout ?? options.timeout.fallback),
+    groups: group ?? [],
+    workspace,
+  };
 }
 
 function rejectOption(error: unknown): never {

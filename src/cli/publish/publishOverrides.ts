@@ -1,33 +1,17 @@
 /** Parses the options of `publish` that set the key, the headers and the partition. */
 import { UsageError } from '../../base/errors.ts';
+import type { OptionValues } from '../../base/process/optionTable.ts';
 import { parseSeparator } from '../../formats/messages/csv/csvText.ts';
 import {
   type MessageOverrides,
   parseHeaderOption,
   splitsLines,
 } from '../../formats/messages/input/messageOverrides.ts';
-
-export const overrideOptions = {
-  key: { type: 'string' },
-  'key-field': { type: 'string' },
-  'key-separator': { type: 'string' },
-  'parse-headers': { type: 'boolean' },
-  'null-marker': { type: 'string' },
-  header: { type: 'string', multiple: true },
-  partition: { type: 'string' },
-} as const;
+import type { publishDefinition } from '../definitions/sendDefinitions.ts';
 
 const keyOptions = ['key', 'key-field', 'key-separator'] as const;
 
-type OverrideArguments = {
-  readonly [Name in (typeof keyOptions)[number] | 'null-marker' | 'partition' | 'format' | 'separator']?:
-    | string
-    | undefined;
-} & {
-  readonly header?: readonly string[] | undefined;
-  readonly 'parse-headers'?: boolean | undefined;
-  readonly 'keep-partition'?: boolean | undefined;
-};
+type OverrideArguments = OptionValues<typeof publishDefinition.options>;
 
 /** @throws {UsageError} */
 export function parseOverrides(values: OverrideArguments): MessageOverrides {

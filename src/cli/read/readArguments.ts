@@ -12,7 +12,7 @@ import { compileFilter, type MessageFilter } from '../../formats/messages/filter
 import type { RecordSide } from '../../formats/schema/wire.ts';
 import { type ClusterArguments, parseClusterArguments } from '../common/clusterCommand.ts';
 import { parseFormat } from '../common/formats.ts';
-import { schemaOptions } from '../common/schemaOptions.ts';
+import { readDefinition } from '../definitions/readDefinitions.ts';
 import { parseFormatOption, parseHeaderFormats } from './formatOptions.ts';
 
 export interface ReadArguments extends ReadScope, SelectionQuery {
@@ -37,25 +37,7 @@ interface SideOptions {
   readonly message: string | undefined;
 }
 
-const options = {
-  from: { type: 'string', default: 'earliest' },
-  to: { type: 'string', default: 'latest' },
-  partition: { type: 'string', multiple: true },
-  key: { type: 'string', multiple: true },
-  where: { type: 'string', multiple: true },
-  search: { type: 'string', multiple: true },
-  max: { type: 'string' },
-  follow: { type: 'boolean', default: false },
-  uncommitted: { type: 'boolean', default: false },
-  deliveries: { type: 'boolean', default: false },
-  'latest-per-key': { type: 'boolean', default: false },
-  format: { type: 'string' },
-  raw: { type: 'boolean', default: false },
-  'key-format': { type: 'string' },
-  'value-format': { type: 'string' },
-  'header-format': { type: 'string', multiple: true },
-  ...schemaOptions,
-} as const;
+const { options } = readDefinition;
 
 /** @throws {UsageError} */
 export function parseReadArguments(args: readonly string[], now: number): ReadArguments {
@@ -97,12 +79,12 @@ export function parseReadArguments(args: readonly string[], now: number): ReadAr
     where,
     search: searches[0],
     max: values.max === undefined ? Number.POSITIVE_INFINITY : parseCount('--max', values.max),
-    follow: values.follow,
-    uncommitted: values.uncommitted,
-    deliveries: values.deliveries,
-    latestPerKey: values['latest-per-key'],
-    format: parseFormat(values.format, ['text', 'json', 'csv']),
-    raw: values.raw,
+    follow: values.follow === true,
+    uncommitted: values.uncommitted === true,
+    deliveries: values.deliveries === true,
+    latestPerKey: values['latest-per-key'] === true,
+    format: parseFormat(values.format, options.format),
+    raw: values.raw === true,
     schemas: { key: parseSide('key'), value: parseSide('value') },
     headerFormats: parseHeaderFormats(values['header-format'] ?? []),
   };

@@ -4,6 +4,7 @@ import { englishLocalizer } from '../../base/localizer.ts';
 import { parseOptions } from '../../base/process/parseOptions.ts';
 import { describeInvalidService } from '../../formats/naming/serviceNames.ts';
 import { validateTopicName } from '../../formats/naming/validity.ts';
+import { renameDefinition } from '../definitions/projectDefinitions.ts';
 
 export interface RenameArguments {
   /** Undefined with `--all`. */
@@ -17,11 +18,7 @@ export function readRenameArguments(args: readonly string[]): RenameArguments {
   const { values, positionals } = parseOptions({
     args: [...args],
     allowPositionals: true,
-    options: {
-      all: { type: 'boolean', default: false },
-      service: { type: 'string' },
-      yes: { type: 'boolean', default: false },
-    },
+    options: renameDefinition.options,
   });
   const [oldName, newName, extra] = positionals;
   if (values.all && oldName !== undefined) throw new UsageError('--all cannot be combined with a topic name');
@@ -36,5 +33,5 @@ export function readRenameArguments(args: readonly string[]): RenameArguments {
   }
   const serviceProblem = describeInvalidService(values.service);
   if (serviceProblem !== undefined) throw new UsageError(serviceProblem);
-  return { oldName, newName, service: values.service, applies: values.yes };
+  return { oldName, newName, service: values.service, applies: values.yes === true };
 }

@@ -30,20 +30,12 @@ import {
   writeStdout,
   writeStyled,
 } from '../common/output.ts';
-import { parseSendChoices, printSendWarning, sendOptions } from '../common/sendOptions.ts';
+import { parseSendChoices, printSendWarning } from '../common/sendOptions.ts';
+import { temporaryClusterOptions } from '../definitions/execDefinition.ts';
+import { runDefinition } from '../definitions/sendDefinitions.ts';
 import { startRunCluster } from '../launch/runCluster.ts';
-import { startOptions } from '../launch/startOptions.ts';
 import { describeTemporaryCluster } from './describeTemporaryCluster.ts';
 import { readInputs } from './runInputs.ts';
-
-const options = {
-  ...startOptions,
-  ...sendOptions,
-  env: { type: 'string' },
-  var: { type: 'string', multiple: true },
-  junit: { type: 'string' },
-  yes: { type: 'boolean' },
-} as const;
 
 const colours = { passed: 32, failed: 31, errored: 31, skipped: 2 } as const;
 const interruptedExitCode = 130;
@@ -59,10 +51,10 @@ export async function runCommand(args: readonly string[]): Promise<number> {
 }
 
 async function run(args: readonly string[]): Promise<number> {
-  const { values, positionals } = parseClusterArguments(args, options);
+  const { values, positionals } = parseClusterArguments(args, runDefinition.options);
   const sendChoices = parseSendChoices(values);
   const isExternal = (values['bootstrap-servers'] ?? values.config) !== undefined;
-  const startOption = Object.keys(startOptions).find((name) => name in values);
+  const startOption = Object.keys(temporaryClusterOptions).find((name) => name in values);
   if (isExternal && startOption !== undefined) {
     throw new UsageError(
       `--${startOption} applies only to the embedded cluster and cannot be combined with --bootstrap-servers or --config`,

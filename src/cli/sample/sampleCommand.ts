@@ -13,13 +13,7 @@ import type { TopicShape } from '../../formats/messages/shape/topicShape.ts';
 import { createTopicSample } from '../../services/run/topicSample.ts';
 import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
 import { printError, writeStdout } from '../common/output.ts';
-
-const options = {
-  workspace: { type: 'string', default: '.' },
-  list: { type: 'boolean' },
-  type: { type: 'string' },
-  'from-cluster': { type: 'boolean' },
-} as const;
+import { sampleDefinition } from '../definitions/readDefinitions.ts';
 
 interface SampleArguments {
   readonly workspace: string;
@@ -29,7 +23,7 @@ interface SampleArguments {
 }
 
 export async function sampleCommand(args: readonly string[]): Promise<number> {
-  const { values, positionals } = parseClusterArguments(args, options);
+  const { values, positionals } = parseClusterArguments(args, sampleDefinition.options);
   const [topic, ...extra] = positionals;
   if (!topic) throw new UsageError('sample requires a topic, for example: sample orders');
   if (extra.length > 0) throw new UsageError(`sample takes one topic; unexpected: ${extra.join(' ')}`);

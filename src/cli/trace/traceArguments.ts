@@ -4,6 +4,7 @@ import { UsageError } from '../../base/errors.ts';
 import { maxTraceValueLength, type TraceOrigin, type TraceRequest } from '../../client/trace/traceValue.ts';
 import { type ClusterArguments, parseClusterArguments } from '../common/clusterCommand.ts';
 import { parseFormat } from '../common/formats.ts';
+import { traceDefinition } from '../definitions/readDefinitions.ts';
 import { parseCount } from '../read/readArguments.ts';
 
 export interface TraceArguments {
@@ -15,16 +16,7 @@ export interface TraceArguments {
   readonly format: 'text' | 'json';
 }
 
-const options = {
-  topic: { type: 'string', multiple: true },
-  key: { type: 'boolean' },
-  header: { type: 'string' },
-  field: { type: 'string' },
-  'origin-topic': { type: 'string' },
-  'max-scan': { type: 'string' },
-  deliveries: { type: 'boolean', default: false },
-  format: { type: 'string' },
-} as const;
+const { options } = traceDefinition;
 
 /** @throws {UsageError} */
 export function parseTraceArguments(args: readonly string[]): TraceArguments {
@@ -49,7 +41,7 @@ export function parseTraceArguments(args: readonly string[]): TraceArguments {
     cluster: values,
     request: { value, origin: origins[0], originTopic, topics: values.topic },
     maxMessages: maxScan === undefined ? undefined : parseCount('--max-scan', maxScan),
-    deliveries: values.deliveries,
-    format: parseFormat(values.format, ['text', 'json']),
+    deliveries: values.deliveries === true,
+    format: parseFormat(values.format, options.format),
   };
 }

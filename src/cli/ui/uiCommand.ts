@@ -3,19 +3,13 @@
 import { UsageError } from '../../base/errors.ts';
 import { parseClusterArguments } from '../common/clusterCommand.ts';
 import { printError } from '../common/output.ts';
+import { uiDefinition } from '../definitions/toolDefinitions.ts';
 import { announceUi, parseUiOrigin, parseUiPort } from '../launch/uiArguments.ts';
 import { resolveUiProfile } from './connectProfile.ts';
 import { limitMemory } from './limitMemory.ts';
 
-const options = {
-  port: { type: 'string' },
-  origin: { type: 'string' },
-  'no-open': { type: 'boolean', default: false },
-  'allow-writes': { type: 'boolean', default: false },
-} as const;
-
 export async function uiCommand(args: readonly string[]): Promise<number> {
-  const { values, positionals } = parseClusterArguments(args, options);
+  const { values, positionals } = parseClusterArguments(args, uiDefinition.options);
   if (positionals.length > 0) throw new UsageError(`unexpected argument: ${positionals[0]}`);
   const port = parseUiPort(values.port, '--port');
   const origin = parseUiOrigin(values.origin, '--origin');
@@ -26,11 +20,11 @@ export async function uiCommand(args: readonly string[]): Promise<number> {
     origin,
     portOption: '--port',
     profile,
-    allowsWrites: values['allow-writes'],
+    allowsWrites: values['allow-writes'] === true,
   });
   const stop = (): void => void ui.close().then(() => process.exit(0));
   process.once('SIGINT', stop).once('SIGTERM', stop);
-  announceUi(ui, values['no-open']);
+  announceUi(ui, values['no-open'] === true);
   printError(`showing the cluster at ${profile.bootstrapServers.join(',')}. Press Ctrl+C to stop`);
   // The code cache is saved first, because V8 rejects a cache that was created with other flags.
   setImmediate(limitMemory);

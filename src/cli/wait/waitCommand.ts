@@ -16,19 +16,15 @@ import { describeFindingCommands } from '../common/messageCommands.ts';
 import { printError } from '../common/output.ts';
 import type { ClusterSelection } from '../common/resolveCluster.ts';
 import { suggestGroup } from '../common/suggestGroup.ts';
-
-const options = {
-  'caught-up': { type: 'boolean', default: false },
-  timeout: { type: 'string', default: '30s' },
-} as const;
+import { waitDefinition } from '../definitions/consumerDefinitions.ts';
 
 export async function waitCommand(args: readonly string[]): Promise<number> {
-  const { values, positionals } = parseClusterArguments(args, options);
+  const { values, positionals } = parseClusterArguments(args, waitDefinition.options);
   const [groupId, extra] = positionals;
   if (!groupId) throw new UsageError('missing group. Name it, as in "eddy wait billing"');
   if (extra !== undefined) throw new UsageError(`wait takes one group; unexpected: ${extra}`);
   const timeoutMs = parseDurationOption('--timeout', values.timeout);
-  const isCaughtUp = values['caught-up'];
+  const isCaughtUp = values['caught-up'] === true;
   return await withCluster(values, async (service) => {
     const reader = new ProgressReader(service);
     const obstacle = await waitForCondition(service, { groupId, isCaughtUp }, { timeoutMs, reader });

@@ -1,5 +1,6 @@
 /** Reads the arguments of `eddy lint`. */
 import { errorMessage, UsageError } from '../../base/errors.ts';
+import { choice, flag, text } from '../../base/process/optionTable.ts';
 import { parseOptions } from '../../base/process/parseOptions.ts';
 import { describeInvalidService } from '../../formats/naming/serviceNames.ts';
 
@@ -11,6 +12,19 @@ export const severityRanks: Readonly<Record<string, number>> = {
   information: 1,
   warning: 2,
   error: 3,
+};
+
+export const lintOptions = {
+  format: choice(formats, 'asyncapi and mermaid print which services use each topic', { default: 'text' }),
+  all: flag('list all topic names, not only those with problems'),
+  'fail-on': choice(['error', 'warning', 'info', 'hint'], 'lowest severity that causes exit code 1', {
+    fallback: 'warning',
+  }),
+  config: text('FILE', 'naming configuration', { fallback: 'the nearest .eddy/naming.json' }),
+  service: text('WORD', 'service in suggested names, such as ecommerce'),
+  'suggest-convention': flag('print the template that most names follow; --write-baseline also saves it'),
+  'write-baseline': flag('accept the existing names in .eddy/naming.json, and remove unused entries'),
+  'no-cache': flag('do not read or write the cache in EDDY_CACHE_DIR or your cache folder'),
 };
 
 interface LintArguments {
@@ -32,19 +46,19 @@ export function readLintArguments(args: readonly string[]): LintArguments {
   const format = formats.find((candidate) => candidate === values.format);
   if (format === undefined)
     throw new UsageError(`--format: expected ${formats.join(', ')}, got "${values.format}"`);
-  const failOn = severityRanks[values['fail-on'] ?? 'warning'];
+  const failOn = severityRanks[values['fail-on'] ?? lintOptions['fail-on'].fallback];
   if (failOn === undefined)
     throw new UsageError(`--fail-on: expected error, warning, info or hint, got "${values['fail-on']}"`);
   const serviceProblem = describeInvalidService(values.service);
   if (serviceProblem !== undefined) throw new UsageError(serviceProblem);
-  const writesBaseline = values['write-baseline'];
-  const suggestsConvention = values['suggest-convention'];
+  const writesBaseline = values['write-baseline'] === true;
+  const suggestsConvention = values['suggest-convention'] === true;
   if (suggestsConvention && format !== 'text' && format !== 'json')
     throw new UsageError(`--suggest-convention: expected the format text or json, got "${format}"`);
   return {
     paths: positionals.length === 0 ? ['.'] : positionals,
     format,
-    all: values.all,
+    all: values.all === true,
     failOn,
     isStrict: values['fail-on'] !== undefined,
     config: values.config,
@@ -57,20 +71,7 @@ export function readLintArguments(args: readonly string[]): LintArguments {
 
 function parseLintOptions(args: readonly string[]) {
   try {
-    return parseOptions({
-      args: [...args],
-      allowPositionals: true,
-      options: {
-        format: { type: 'string', default: 'text' },
-        all: { type: 'boolean', default: false },
-        'fail-on': { type: 'string' },
-        service: { type: 'string' },
-        config: { type: 'string' },
-        'write-baseline': { type: 'boolean', default: false },
-        'suggest-convention': { type: 'boolean', default: false },
-        'no-cache': { type: 'boolean', default: false },
-      },
-    });
+    return parseOptions({ args: [...args], allowPositionals: true, options: lintOptions });
   } catch (error) {
     throw new UsageError(`${errorMessage(error).replace(/(?<!\?)$/, '.')} Try --help.`);
   }

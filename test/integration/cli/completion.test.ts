@@ -1,11 +1,11 @@
-/** The shell completion, which is derived from the help. */
+/** The shell completion, which is derived from the definitions of the commands. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { toCompletion } from '../../../src/cli/completion/completionTable.ts';
 import { shellScripts } from '../../../src/cli/completion/shellScripts.ts';
-import { commandHelps } from '../../../src/cli/help/help.ts';
+import { commandDefinitions } from '../../../src/cli/help/help.ts';
 
-const table = commandHelps.map(([command, help]) => toCompletion(command, help));
+const table = commandDefinitions.map(([command, definition]) => toCompletion(command, definition));
 const findCommand = (name: string) => table.find(({ command }) => command === name);
 
 describe('shell completion', () => {
@@ -13,10 +13,15 @@ describe('shell completion', () => {
     assert.deepEqual(findCommand('completion')?.subcommands, [...shellScripts.keys()]);
   });
 
-  it('finds options in descriptions, and both notations of values', () => {
-    assert.ok(findCommand('read')?.options.includes('--key-schema'));
-    assert.deepEqual(findCommand('read')?.values, { '--format': ['text', 'json', 'csv'] });
+  it('offers the choices of an option, but no placeholder such as TIME', () => {
+    assert.deepEqual(findCommand('read')?.values['--format'], ['text', 'json', 'csv']);
+    assert.ok(findCommand('publish')?.values['--partitioner']?.includes('murmur2'));
     assert.deepEqual(findCommand('group')?.values['--to'], ['earliest', 'latest']);
+  });
+
+  it('omits the options that a command accepts but does not use', () => {
+    assert.ok(findCommand('read')?.options.includes('--schema-registry'));
+    assert.equal(findCommand('topics')?.options.includes('--schema-registry'), false);
   });
 
   it('completes commands, subcommands, options and values in bash, but nothing after --', function () {

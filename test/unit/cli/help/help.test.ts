@@ -1,6 +1,7 @@
 /** The help of the command line, and its suggestions for unknown commands. */
 import assert from 'node:assert/strict';
-import { commandHelps, commandNames, helpText, suggestCommand } from '../../../../src/cli/help/help.ts';
+import { publishDefinition } from '../../../../src/cli/definitions/sendDefinitions.ts';
+import { commandDefinitions, commandNames, helpText, suggestCommand } from '../../../../src/cli/help/help.ts';
 import { listParsedOptions } from '../listParsedOptions.ts';
 
 describe('command-line help', () => {
@@ -19,15 +20,33 @@ describe('command-line help', () => {
     }
   });
 
-  for (const [name, { text }] of commandHelps) {
-    it(`describes every option of ${name}`, async () => {
-      // Only the indented list of options counts, not the description or an example.
-      const optionLines = text.split('\n').filter((line) => line.startsWith('  '));
-      const described = new Set(optionLines.join('\n').match(/(?<![\w-])--?\w[\w-]*/g));
-      const missing = (await listParsedOptions(name)).filter((option) => !described.has(option));
-      assert.equal(missing.length, 0, `The help of ${name} omits ${missing.join(', ')}`);
+  for (const [name, { options }] of commandDefinitions) {
+    it(`describes exactly the options that ${name} parses`, async () => {
+      const described = Object.keys(options).map((option) => `--${option}`);
+      assert.deepEqual(await listParsedOptions(name), described);
     });
   }
+
+  it('shows the choices, the default and the repetition of an option', () => {
+    assert.match(helpText('topic'), /^ {2}--format text\|json {8}output format; default: text$/m);
+    assert.match(helpText('wait'), /^ {2}--timeout TIME .*; default: 30s$/m);
+    assert.match(helpText('broker'), /^Security:\n {2}--tls CERT,KEY /m);
+    assert.match(helpText('broker'), /^ {2}--sasl plain\|\S+\n {28}require a login; can be repeated$/m);
+    assert.match(helpText('read'), /^ {2}--key KEY .* printed first\n {2}--where /m);
+  });
+
+  it('wraps a long description without losing a word', () => {
+    const { description } = publishDefinition.options.wait;
+    assert.ok(!helpText('publish').includes(description));
+    assert.ok(helpText('publish').replaceAll(/\n +/g, ' ').includes(description));
+  });
+
+  it('names the unused options in one sentence', () => {
+    assert.match(helpText('topics'), /accepts --schema-registry and --apicurio-id, but does not use them\./);
+    assert.match(helpText('schema'), /accepts --apicurio-id, but does not use it\./);
+    assert.doesNotMatch(helpText('topics'), /^ {2}--schema-registry/m);
+    assert.doesNotMatch(helpText('read'), /also accepts/);
+  });
 
   it('lists the exit code of a rejected message only for publish', () => {
     const names = commandNames.filter((name) => helpText(name).includes('a message was rejected'));
