@@ -26,7 +26,7 @@ const root = mkdtempSync(join(tmpdir(), 'eddy-'));
 const workspace = join(root, 'shop');
 
 try {
-  await runStep('Building Eddy', () => runScript('build.mjs', '--production'));
+  await runStep('Building Eddy', () => runScript('build.ts', '--production'));
   const extensions = await runStep('Packaging the extension', async () => {
     await runScript('package.ts');
     return [packagedVsix, await packageLauncher(root)];

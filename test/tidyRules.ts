@@ -380,16 +380,6 @@ export const findUndeclaredState: Rule = (path, text) =>
     .map(([, name]) => `${path} must create ${name} with a lifetime of webview/page/lifetime.ts`);
 
 /**
- * These files repeat Mocha's default timeout. They are inputs of the `reference` stage in `.ci/run`, so remove
- * the call when that stage has to run anyway.
- */
-const filesWithDefaultTimeout = [
-  'test/conformance/support.ts',
-  'test/interop/clients/kafkajs.test.ts',
-  'test/interop/clients/kcat.test.ts',
-];
-
-/**
  * A test may only raise Mocha's timeout, or turn it off with 0. A lower timeout fails on a busy machine, and an
  * equal one would not follow a change of the default. Checks numbers, and constants of the same file.
  */
@@ -398,7 +388,6 @@ export const findLowTestTimeouts: Rule = (path, text) => {
   return [...text.matchAll(/(?:\bthis|\))\s*\.timeout\((\w+)\)/g)].flatMap(([, argument = '']) => {
     const constant = new RegExp(`\\bconst ${argument} = ([\\d_]+);`).exec(text)?.[1];
     const timeoutMs = Number((constant ?? argument).replaceAll('_', ''));
-    if (timeoutMs === defaultMs && filesWithDefaultTimeout.includes(path)) return [];
     const isLow = timeoutMs > 0 && timeoutMs <= defaultMs;
     return isLow ? [`${path} sets a timeout of ${timeoutMs} ms, but the default is ${defaultMs} ms`] : [];
   });

@@ -34,7 +34,6 @@ jobs:
         shell: bash
     steps:
       - uses: actions/checkout@v5
-      # This Node.js runs npm. The scripts use the version in scripts/tools/package.json.
       - uses: actions/setup-node@v5
         with:
           node-version: 26
@@ -50,7 +49,7 @@ jobs:
         run: |
           sudo apt-get update -qq && sudo apt-get install -y -qq kcat
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-          npm run test:slow
+          npm test -- slow
 
       # The job `quick` runs all of `npm test` on these systems.
       - name: Run the checks, the portable unit tests and the simulation
@@ -58,16 +57,10 @@ jobs:
         run: |
           npm run check
           npx mocha --reporter dot test/unit/{base,formats,cluster/{broker,diagnosis,registry},analysis/scan} test/integration/base --recursive --extension .test.ts
-          npm run test:simulation
+          npm test -- simulation
       - name: Test the command line and the npm package on macOS
         if: runner.os == 'macOS'
         run: npm test -- package
-
-      - name: Test the npm package with npm 10
-        if: runner.os == 'Linux'
-        run: |
-          npm install --global npm@10.8.2
-          npm test -- package
 
       - name: Build both packages
         run: |
@@ -106,7 +99,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [release, interop, reference, npm12]
+        stage: [release, interop]
     runs-on: ubuntu-latest
     timeout-minutes: 60
     # `.ci/run` needs root on Debian, and the tests of container access create namespaces.

@@ -6,10 +6,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { nanoid } from 'nanoid';
 import { DeadlineError, formatClusterLogs, withDeadline } from './deadline.ts';
 
-/** Killed brokers may have to restart, and three JVMs start slowly on a small machine. */
-const cleanUpTimeoutMs = 120_000;
-/** Less than the timeout of the hook, so that the error names the action. */
-const cleanUpActionTimeoutMs = cleanUpTimeoutMs - 10_000;
+/** Less than Mocha's timeout of the hook, so that the error names the action. */
+const cleanUpActionTimeoutMs = 110_000;
 
 /** Returns a unique name that is valid for topics and groups. */
 export function unique(prefix: string): string {
@@ -25,7 +23,6 @@ export interface CleanUp {
 export function cleanUp(): CleanUp {
   const actions: (() => Promise<unknown>)[] = [];
   afterEach(async function closeEverything() {
-    this.timeout(cleanUpTimeoutMs);
     // A test can also hang outside the helpers, for example in a client library.
     const failure: NodeJS.ErrnoException | undefined = this.currentTest?.err;
     if (failure?.code === 'ERR_MOCHA_TIMEOUT') failure.stack += formatClusterLogs();

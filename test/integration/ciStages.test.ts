@@ -1,7 +1,7 @@
 /** Runs `.ci/run` with programs that only log their arguments, and checks which tests each stage starts. */
 import assert from 'node:assert/strict';
-import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { selectPhases } from '../interop/steps.ts';
 import { findTests } from '../runner/findTests.ts';
@@ -11,10 +11,9 @@ import { temporaryDirectory } from '../unit/cluster/server/storage/temporaryDire
 const root = join(import.meta.dirname, '..', '..');
 const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
-/** `npm --version` prints the version that was installed last. The command in `FAILING` fails. */
+/** The command in `FAILING` fails. */
 const fakeProgram = `#!/bin/bash
 line="\${0##*/} $*"
-if [[ $line == 'npm --version' ]]; then grep -oE 'npm@[0-9.]+' commands.log | tail -n 1 | cut -c 5-; fi
 echo "$line" >>commands.log
 [[ $line != "$FAILING" ]]
 `;
@@ -44,16 +43,7 @@ describe('the stages of CI', () => {
     mkdirSync(path('node_modules/.bin'), { recursive: true });
     for (const name of ['apt-get', 'node', 'npm', 'npx'])
       writeFileSync(path(`node_modules/.bin/${name}`), fakeProgram, { mode: 0o755 });
-    mkdirSync(path('scripts/tools'), { recursive: true });
-    writeFileSync(path('scripts/tools/package.json'), '{}');
-    writeManifest({ version: '1.0.0' });
-    execFileSync('git', ['init', '--quiet'], { cwd: directory() });
-    execFileSync('git', ['add', 'package.json'], { cwd: directory() });
   });
-
-  function writeManifest(manifest: object): void {
-    writeFileSync(path('package.json'), JSON.stringify(manifest, null, 2));
-  }
 
   function run(stages: readonly string[] = [], failing = '') {
     writeFileSync(path('commands.log'), '');
@@ -74,8 +64,6 @@ describe('the stages of CI', () => {
 
   it('run every test file, and leave only some interop and Wine tests to the release', () => {
     const releaseFiles = pass('release').flatMap(listTestFiles);
-    // The first default run records the hashed stages, which a normal submission skips.
-    pass();
     const defaultFiles = new Set(pass().flatMap(listTestFiles));
     const omitted = findTests(['**/*'], ['corpus/**/*']).filter((file) => !defaultFiles.has(file));
     assert.deepEqual(
@@ -89,11 +77,10 @@ describe('the stages of CI', () => {
     );
   });
 
-  it('run each part of the release alone, without recording the release', () => {
+  it('run each part of the release alone', () => {
     const releaseCommands = pass('release');
-    writeManifest({ version: '1.0.1' });
     for (const [stage, command] of [
-      ['soak', 'npm run test:soak'],
+      ['soak', 'npm test -- soak'],
       ['oldest', 'npm test -- oldest'],
       ['wine', 'npm run test:wine'],
       ['simulate', 'npm run simulate -- --seeds 60 --seconds 20'],
@@ -105,40 +92,17 @@ describe('the stages of CI', () => {
         [command],
       );
     }
-    assert.equal(run().status, 1);
   });
 
-  it('fail before the installation if the release stage has not passed for the version', () => {
-    pass('release');
-    writeManifest({ version: '1.0.1' });
-    const { status, output, commands } = run();
-    assert.deepEqual({ status, commands }, { status: 1, commands: [] });
-    assert.match(output, /Run `bash \.ci\/run release`, and commit \.ci\/release\.sha256/);
+  it('run nothing after a failed installation', () => {
+    const { status, commands } = run([], 'apt-get update -qq');
+    assert.deepEqual({ status, commands }, { status: 1, commands: ['apt-get update -qq'] });
   });
 
-  it('run a hashed stage again after a change of its inputs, but not the release', () => {
-    const npm12Test = /^npx mocha .*codeServer/;
-    pass('release');
-    assert.ok(pass().includes('npm run test:interop -- reference'));
-    assert.ok(!pass().some((command) => npm12Test.test(command) || command.endsWith('reference')));
-    writeManifest({ version: '1.0.0', license: 'MIT' });
-    const commands = pass();
-    assert.ok(commands.some((command) => npm12Test.test(command)));
-    assert.ok(!commands.includes('npm run test:soak'));
-  });
-
-  it('keep the record of the release if only the installation or another stage fails', () => {
-    assert.equal(run(['release', 'quick'], 'npm test').status, 1);
-    assert.equal(run(['release'], 'apt-get update -qq').status, 1);
-    pass();
-  });
-
-  for (const failing of ['npm run test:soak', 'npm run simulate -- --seeds 60 --seconds 20'])
-    it(`withdraw the record of the release if "${failing}" fails, and run the other parts`, () => {
-      pass('release');
+  for (const failing of ['npm test -- soak', 'npm run simulate -- --seeds 60 --seconds 20'])
+    it(`fail if "${failing}" fails, but run the later stages`, () => {
       const { status, commands } = run(['release'], failing);
       assert.equal(status, 1);
       assert.ok(commands.includes('npm run test:interop -- remaining'));
-      assert.ok(!existsSync(path('.ci/release.sha256')));
     });
 });

@@ -60,7 +60,7 @@ export async function readKafkaDefinitions(classPath: string): Promise<ReadonlyM
  * Yields the text of each matching file in a zip archive. Supports only as much of the format as jars need.
  */
 function* readZipFiles(zip: Buffer, names: RegExp): Generator<string> {
-  const end = zip.lastIndexOf('PK\x05\x06', undefined, 'latin1');
+  const end = zip.lastIndexOf('PK\x05\x06', 'latin1');
   const count = zip.readUInt16LE(end + 10);
   let offset = zip.readUInt32LE(end + 16);
   for (let entry = 0; entry < count; entry++) {

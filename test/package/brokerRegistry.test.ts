@@ -24,8 +24,8 @@ describe('the schema registry of the broker command', () => {
     const args = '--schema-registry 0 --schema a=order.avsc --schema b=order.proto';
     using broker = spawn(process.execPath, command(args), { cwd });
     const lines = createInterface({ input: broker.stdout })[Symbol.asyncIterator]();
-    assert.match((await lines.next()).value, /^ready /);
-    const url = new URL('/subjects', (await lines.next()).value.replace(/^registry /, ''));
+    assert.match(String((await lines.next()).value), /^ready /);
+    const url = new URL('/subjects', String((await lines.next()).value).replace(/^registry /, ''));
     assert.deepEqual(await (await fetch(url)).json(), ['a', 'b', 'people/customer.proto']);
     assertFails(`--schema-registry ${url.port}`, 1, /Port \d+ on 127.0.0.1 is in use/);
   });

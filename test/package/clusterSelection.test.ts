@@ -35,7 +35,7 @@ describe('the cluster that a command selects', () => {
     folder = mkdtempSync(join(tmpdir(), 'eddy-selection-'));
     mkdirSync(join(folder, '.eddy'));
     broker = start(['broker', '--port', '0', '--brokers', '1', '--topic', 'selected:1', '--stop-with-stdin']);
-    const { value } = await createInterface({ input: broker.stdout })[Symbol.asyncIterator]().next();
+    const { value = '' } = await createInterface({ input: broker.stdout })[Symbol.asyncIterator]().next();
     servers = value.slice('ready '.length);
   });
   beforeEach(() => writeClusterFile({ selected: {} }));

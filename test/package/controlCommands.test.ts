@@ -55,7 +55,7 @@ describe('reset, fault and status', () => {
     const broker = start(['broker', '--port', '0', '--stop-with-stdin', ...args]);
     const exit = once(broker, 'exit');
     cleanUps.push(() => broker.stdin.end() && exit);
-    const { value } = await createInterface({ input: broker.stdout })[Symbol.asyncIterator]().next();
+    const { value = '' } = await createInterface({ input: broker.stdout })[Symbol.asyncIterator]().next();
     servers = value.slice('ready '.length);
   }
 

@@ -299,7 +299,7 @@ describe('eddy mcp', () => {
       const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
       const request = async (id: number, method: string, params: object) => {
         child.stdin.write(`${JSON.stringify({ jsonrpc: '2.0', id, method, params })}\n`);
-        return JSON.parse((await lines.next()).value).result;
+        return JSON.parse(String((await lines.next()).value)).result;
       };
       const clientInfo = { name: 'test', version: '1' };
       await request(1, 'initialize', { protocolVersion: '2025-06-18', capabilities: {}, clientInfo });

@@ -1,7 +1,4 @@
-/**
- * Packs the npm package and installs it offline into an empty folder. The programs run there with both the
- * tests' Node version and the system's.
- */
+/** Packs the npm package, and installs it offline into an empty folder. */
 // @slow
 
 import assert from 'node:assert/strict';
@@ -9,7 +6,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, delimiter, join } from 'node:path';
+import { basename, join } from 'node:path';
 import { shellCommand } from '../../scripts/shellCommand.ts';
 import { installPackage } from './installPackage.ts';
 import { assertCompleteNotices, sharedEntryPoints } from './notices.ts';
@@ -51,9 +48,9 @@ describe('the npm package', function () {
   // machine.
   this.timeout(600_000);
   let folder = '';
-  const run = (command: string, args: readonly string[], path = process.env.PATH): string => {
+  const run = (command: string, args: readonly string[]): string => {
     const { error, status, signal, stdout, stderr } = spawnSync(
-      ...shellCommand(command, args, { cwd: folder, env: { ...process.env, PATH: path } }),
+      ...shellCommand(command, args, { cwd: folder }),
     );
     assert.ifError(error);
     const ending = signal ?? `exit code ${status}`;
@@ -67,20 +64,10 @@ describe('the npm package', function () {
   });
   after(() => rmSync(folder, { recursive: true, force: true }));
 
-  /** PATH without the folders that npm prepends. */
-  const systemPath = (process.env.PATH ?? '')
-    .split(delimiter)
-    .filter((entry) => !entry.includes('node_modules') && !entry.includes('node-gyp'))
-    .join(delimiter);
-
   for (const [name, text] of Object.entries(programs)) {
     it(`starts a cluster in ${name}, and lets the process exit`, () => {
       writeFileSync(join(folder, name), text);
-      for (const [node, path] of [
-        [process.execPath, process.env.PATH],
-        ['node', systemPath],
-      ] as const)
-        assert.match(run(node, [name], path), /^127\.0\.0\.1:\d+,127\.0\.0\.1:\d+\n$/);
+      assert.match(run(process.execPath, [name]), /^127\.0\.0\.1:\d+,127\.0\.0\.1:\d+\n$/);
     });
   }
 

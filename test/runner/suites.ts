@@ -149,9 +149,10 @@ function listJobs(): readonly Job[] {
     mochaJob('unit', 'computing', 'unit/{analysis,services/lint,formats/naming}/**/*'),
     mochaJob('unit', 'waiting', 'unit/{client,services/clusters,cluster/server}/**/*'),
     mochaJob('unit', 'computing', 'unit/**/*'),
-    scriptJob('lint', 'check:changes'),
+    scriptJob('lint', 'check:lint'),
     // Parallel checkers repeat each other's work, and the other jobs already use the cores.
     scriptJob('types', 'check:types -- --singleThreaded'),
+    scriptJob('types', 'check:shipped -- --singleThreaded'),
     scriptJob('dead-code', 'check:dead'),
     mochaJob('scenarios', 'computing', 'simulation/**/*'),
     mochaJob('tidy', 'computing', 'tidy'),
@@ -185,10 +186,10 @@ function listFullJobs(): readonly Job[] {
     mochaJob('full', 'waiting', 'package/[a-f]*'),
     mochaJob('full', 'waiting', 'package/**/*'),
   ];
-  return [
-    ...jobs.map((job) => ({ ...job, files: job.files.filter((file) => isShortened(file) || isSlow(file)) })),
-    scriptJob('full', 'check:lint'),
-  ];
+  return jobs.map((job) => ({
+    ...job,
+    files: job.files.filter((file) => isShortened(file) || isSlow(file)),
+  }));
 }
 
 function listSoakJobs(): readonly Job[] {

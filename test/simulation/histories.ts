@@ -9,7 +9,7 @@ import type { Mutation } from './mutations/installMutation.ts';
 
 /**
  * The first of the extra seeds, which run in addition to a test's own. They run only with `EDDY_SEED=N`, or
- * in `npm run test:soak`, which always uses the same ones.
+ * in `npm test -- soak`, which always uses the same ones.
  */
 export const firstExtraSeed = Number(process.env.EDDY_SEED ?? 1_000);
 export const runsExtraSeeds = process.env.EDDY_SOAK === '1' || process.env.EDDY_SEED !== undefined;

@@ -48,7 +48,7 @@ describe('the test suites', () => {
     .filter((file) => !/^test\/(corpus|interop|wine)\//.test(file))
     .sort();
 
-  it('run every file once in `test:all`', () => {
+  it('run every file once in `npm test -- all`', () => {
     assert.deepEqual(listFiles('all').toSorted(), allFiles);
   });
 

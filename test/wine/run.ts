@@ -59,8 +59,7 @@ function npm(cwd: string, ...args: readonly string[]): string {
 
 function installPackage(): void {
   mkdirSync(project);
-  // npm 10 runs `prepare` despite --ignore-scripts, and prints its output before the file name.
-  const file = npm(root, 'pack', '--silent', '--pack-destination', project).split('\n').at(-1);
+  const file = npm(root, 'pack', '--silent', '--pack-destination', project);
   npm(project, 'install', '--prefix', '.', '--offline', '--no-audit', '--no-fund', `./${file}`);
 }
 

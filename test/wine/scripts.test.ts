@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createFolder, getWindowsPath, runNode, startNode } from './windows.ts';
+import { createFolder, getWindowsPath, runNode } from './windows.ts';
 
 const readScript = (name: string) => readFileSync(join(import.meta.dirname, '../../scripts', name));
 
@@ -33,13 +33,5 @@ describe('the scripts on Windows', () => {
     const [missing, found] = (await runNode(folder, ['start.mjs', script])).split('\n');
     assert.equal(missing, 'Using the browser instead of desktop VS Code: the "code" command was not found.');
     assert.match(found ?? '', /"code" has version 1\.99\.0/);
-  });
-
-  it('explain what to do if Node.js cannot run TypeScript', async () => {
-    const folder = createFolder({ 'checkNode.mjs': readScript('checkNode.mjs') });
-    const { code, stderr } = await startNode(folder, ['--no-experimental-strip-types', 'checkNode.mjs'])
-      .exited;
-    assert.match(stderr, /cannot run on Node\.js \d+[\s\S]*Run "npm ci"/);
-    assert.equal(code, 1);
   });
 });

@@ -5,7 +5,6 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { groupBy } from '../../src/base/collections/multimap.ts';
 import type {
   GroupTopicSnapshot,
   LagFields,
@@ -72,7 +71,7 @@ function renderUnsubscribedTopics({ group, numbers }: PartitionTableInput): read
 function renderTopics(input: PartitionTableInput): TemplateResult {
   const { snapshot } = input.group;
   const rows = placeTopics(snapshot);
-  const partitions = groupBy(snapshot.partitions, (row) => row.topic);
+  const partitions = Map.groupBy(snapshot.partitions, (row) => row.topic);
   const expanded = listExpandedTopics(partitions);
   queueMicrotask(measureRoom);
   return html`${rows.slice(0, maxRows).map((row) => renderTopic(row, partitions.get(row.topic) ?? [], expanded, input))}

@@ -1,5 +1,4 @@
 /** Shortens the names of one list, and keeps the words in which they differ. Pure. */
-import { groupBy } from '../collections/multimap.ts';
 
 /** A word includes the separators that follow it. */
 const wordBoundary = /(?<=[._\-/ ])(?![._\-/ ])|(?<=[a-z])(?=[A-Z])/;
@@ -23,7 +22,7 @@ export function shortenNames(names: Iterable<string>, maxLength: number): Readon
   const splitNames = splitAll(names);
   for (;;) {
     const labels = new Map(splitNames.map((split) => [split.name, omitWords(split, maxLength)]));
-    const byLabel = groupBy(splitNames, (split) => labels.get(split.name));
+    const byLabel = Map.groupBy(splitNames, (split) => labels.get(split.name));
     if (byLabel.size === labels.size) return labels;
     for (const alike of byLabel.values()) if (alike.length > 1) keepDifference(alike);
   }

@@ -1,8 +1,8 @@
 /** Parses the options of `publish` and `run` that select the partitioner and the compression. */
 
-import { errorMessage, UsageError } from '../../base/errors.ts';
+import { UsageError } from '../../base/errors.ts';
 import type { OptionValues } from '../../base/process/optionTable.ts';
-import { compressionChoices, requireCodec } from '../../client/produce/send/batchCompression.ts';
+import { compressionChoices } from '../../client/produce/send/batchCompression.ts';
 import { partitionerChoices, type SendChoices } from '../../client/produce/send/sendSettings.ts';
 import type { Remedy } from '../../formats/messages/remedy.ts';
 import type { sendOptions } from '../definitions/sendDefinitions.ts';
@@ -15,11 +15,6 @@ type SendArguments = OptionValues<typeof sendOptions>;
 export function parseSendChoices(values: SendArguments): SendChoices {
   const partitioner = parseChoice(values, 'partitioner', partitionerChoices);
   const compression = parseChoice(values, 'compression', compressionChoices);
-  try {
-    requireCodec(compression);
-  } catch (error) {
-    throw new UsageError(`--compression: ${errorMessage(error)}`);
-  }
   return { partitioner, compression };
 }
 

@@ -1,6 +1,6 @@
 /** The output of `eddy rename`. It never contains text of an ignored file. */
 
-import { addTo, groupBy } from '../../base/collections/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import {
   describeEditGroup,
@@ -30,7 +30,7 @@ export function formatRenames({ renames }: RenamePlan): readonly string[] {
 
 /** Returns a unified diff without context lines. An edit in an ignored file is never certain. */
 export function formatDiff({ certain }: RenamePlan): readonly string[] {
-  const editsByFile = groupBy(certain, (edit) => edit.file);
+  const editsByFile = Map.groupBy(certain, (edit) => edit.file);
   return [...editsByFile].flatMap(([{ path, text }, edits]) => [
     `--- a/${path}`,
     `+++ b/${path}`,

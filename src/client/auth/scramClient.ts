@@ -19,7 +19,7 @@ export class ScramClient {
   readonly #digest: 'sha256' | 'sha512';
   readonly #nonce: string;
   readonly #clientFirstBare: string;
-  #serverSignature = Buffer.alloc(0);
+  #serverSignature: Buffer = Buffer.alloc(0);
 
   /** @param nonce a fresh, printable string without commas */
   constructor(
@@ -75,7 +75,7 @@ export class ScramClient {
     }
   }
 
-  #hmac(key: Buffer, text: string): Buffer<ArrayBuffer> {
+  #hmac(key: Buffer, text: string): Buffer {
     return createHmac(this.#digest, key).update(text).digest();
   }
 }

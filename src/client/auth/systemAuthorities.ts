@@ -43,8 +43,6 @@ export async function withSystemAuthorities<Result>(
     return await connect();
   } catch (error) {
     if (tls === undefined || tls.ca !== undefined || !mayLackAuthority(error)) throw error;
-    // `getCACertificates` requires Node 22.15.
-    if (typeof nodeTls.getCACertificates !== 'function') throw error;
     await waitForAuthorities(signal);
     if (systemAuthorities.length === 0) throw error;
     return await connect();

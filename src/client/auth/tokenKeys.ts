@@ -1,7 +1,8 @@
 /**
  * Parses the keys that verify tokens: a JWKS from an identity provider, or a PEM public key or certificate.
  */
-import { createPublicKey, type JsonWebKey } from 'node:crypto';
+import { createPublicKey } from 'node:crypto';
+import type { JsonWebKey } from '../../cluster/server/control.ts';
 
 /** @throws {Error} if the text contains no key that can verify signatures */
 export function parseTokenKeys(text: string): readonly JsonWebKey[] {

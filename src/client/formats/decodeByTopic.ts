@@ -1,5 +1,4 @@
 /** Decodes a batch that has the records of several topics. */
-import { groupBy } from '../../base/collections/multimap.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 
 type Records = readonly StoredRecord[];
@@ -12,7 +11,7 @@ export async function decodeByTopic(
   records: Records,
   decode: (topic: string, topicRecords: Records) => Promise<Records> | undefined,
 ): Promise<Records> {
-  const byTopic = groupBy(records, (record) => record.topic);
+  const byTopic = Map.groupBy(records, (record) => record.topic);
   const decoded = new Map<string, Iterator<StoredRecord, undefined> | undefined>();
   for (const [topic, topicRecords] of byTopic)
     decoded.set(topic, (await decode(topic, topicRecords))?.values());

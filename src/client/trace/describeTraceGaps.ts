@@ -1,6 +1,5 @@
 /** Formats the parts of a cluster that a trace did not search. */
 
-import { groupBy } from '../../base/collections/multimap.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import type { TraceGap, TraceGapReason } from './traceValue.ts';
 
@@ -8,7 +7,7 @@ const maxListedTopics = 8;
 
 /** Returns one text per reason. Each topic is followed by its number of messages, if that is known. */
 export function describeTraceGaps(gaps: readonly TraceGap[], l10n: Localizer): readonly string[] {
-  const gapsByReason = groupBy(gaps, (gap) => gap.reason);
+  const gapsByReason = Map.groupBy(gaps, (gap) => gap.reason);
   return [...gapsByReason].map(([reason, group]) => {
     const listed = group
       .slice(0, maxListedTopics)

@@ -44,6 +44,7 @@ export type {
 } from './network/listenerOptions.ts';
 export type {
   AuthorizerSettings,
+  JsonWebKey,
   ListenerSecurity,
   SaslMechanismName,
   TokenSettings,

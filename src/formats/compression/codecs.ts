@@ -28,7 +28,6 @@ export const codecs: Compression = {
       case 3:
         return decompressLz4(bytes, maxBytes);
       case 4:
-        requireZstd();
         return decompressNatively(zstdDecompressSync, bytes, maxBytes);
     }
   },
@@ -41,7 +40,6 @@ export const codecs: Compression = {
       case 3:
         return compressLz4(bytes);
       case 4:
-        requireZstd();
         // Kafka's default level for zstd.
         return zstdCompressSync(bytes, { params: { [constants.ZSTD_c_compressionLevel]: 3 } });
     }
@@ -60,10 +58,4 @@ function decompressNatively(
   const output = decompress(bytes, { chunkSize, maxOutputLength: maxBytes });
   lastRatio = output.length / Math.max(1, bytes.length);
   return output;
-}
-
-/** The command line and the npm package also run on Node 20, which has no zstd. */
-export function requireZstd(): void {
-  if (typeof zstdDecompressSync === 'function') return;
-  throw new Error(`zstd needs Node 22.15 or later; this is Node ${process.versions.node}.`);
 }

@@ -3,7 +3,6 @@
  * message of each partition and takes the oldest one. The offset order within a partition is preserved, even
  * if its timestamps are out of order.
  */
-import { groupBy } from '../../base/collections/multimap.ts';
 import { toPartitionKey } from '../../base/kafka/topicPartition.ts';
 import type { StoredRecord } from './message.ts';
 
@@ -44,7 +43,7 @@ export class TimeMerge<Item extends MergeItem = StoredRecord> {
 
   /** The records must be in offset order within each partition. */
   add(records: readonly Item[]): void {
-    const byQueue = groupBy(records, (record) => this.#findOpenQueue(record));
+    const byQueue = Map.groupBy(records, (record) => this.#findOpenQueue(record));
     for (const [queue, added] of byQueue) {
       if (queue === undefined) continue;
       const remaining = queue.records.slice(queue.next);

@@ -1,5 +1,4 @@
 /** Finds the nodes and edges that published or traced messages have passed. */
-import { groupBy } from '../../base/collections/multimap.ts';
 import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 import type { GroupDelivery } from '../../cluster/diagnosis/history/messageHistory.ts';
@@ -31,7 +30,7 @@ export function findFlowPath(
   messages: readonly PathMessage[],
 ): { readonly nodeIds: readonly string[]; readonly edgeIds: readonly string[] } {
   const nodesByTopic = indexByTopic(graph.nodes);
-  const edgesByTopic = groupBy(graph.edges, (edge) => edge.topic);
+  const edgesByTopic = Map.groupBy(graph.edges, (edge) => edge.topic);
   const progressByGroup = new Map(
     groups.map(({ groupId, progress }) => [groupId, progress?.partitions ?? []]),
   );

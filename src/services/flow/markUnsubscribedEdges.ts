@@ -5,7 +5,7 @@
 
 import { getValue } from '../../analysis/workspace/model/fact.ts';
 import type { ServiceLocation } from '../../analysis/workspace/model/topicMap.ts';
-import { addTo, groupBy } from '../../base/collections/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import { isDeadLetterName, removeFailureSuffix } from '../../formats/naming/derivedTopics.ts';
 import type { CodeIndex } from './codeIndex.ts';
 import type { FlowEdge, ServiceMatch } from './flowGraph.ts';
@@ -76,7 +76,7 @@ function listTopicsOfUnknownReaders(groups: OwnedTraffic['groups']): ReadonlySet
 
 /** Returns the services that are known to run, by name. */
 function listActivities({ code, groups, publishers }: OwnedTraffic): ReadonlyMap<string, ServiceActivity> {
-  const locations = groupBy(code.processes.locations, (location) => location.service);
+  const locations = Map.groupBy(code.processes.locations, (location) => location.service);
   const subscriptions = new Map<string, Subscription[]>();
   for (const [subscription, { name, match }] of groups)
     if (certainMatches.has(match) && listApplicationMembers(subscription).length > 0)

@@ -1,6 +1,6 @@
 /** Assigns each subscription to a service of the workspace, or to a node with the group's own name. */
 
-import { addTo, groupBy } from '../../base/collections/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import { exampleGroup } from '../../base/kafka/eddyIds.ts';
 import { isEddyClientId, removeNestJsPostfix } from '../../cluster/diagnosis/clientFamily.ts';
 import { removeFailureSuffix } from '../../formats/naming/derivedTopics.ts';
@@ -18,7 +18,7 @@ export function matchGroups(
   connectors: ConnectorIndex,
   subscriptions: readonly Subscription[],
 ): ReadonlyMap<Subscription, Owner> {
-  const byGroup = groupBy(subscriptions, (subscription) => subscription.group);
+  const byGroup = Map.groupBy(subscriptions, (subscription) => subscription.group);
   const owners = new Map<Subscription, Owner>();
   /** The groups that no ID assigns, by the only service that reads their topics. */
   const candidates = new Map<CodeService, Subscription[][]>();

@@ -13,7 +13,6 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { groupBy } from '../../base/collections/multimap.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { retryWhileBusySync } from '../../base/files/retryWhileBusy.ts';
 import { decodeText, encodeText, getFallbackEncoding } from '../../base/text/decodeText.ts';
@@ -29,7 +28,7 @@ const writePermissions = 0o222;
 
 /** Returns the number of changed files. It checks all files before it writes the first one. */
 export function writeEdits(edits: readonly RenameEdit[]): number {
-  const editsByFile = groupBy(edits, (edit) => edit.file);
+  const editsByFile = Map.groupBy(edits, (edit) => edit.file);
   const changes = [...editsByFile].map(([file, fileEdits]) => {
     try {
       return prepareChange(file, listReplacements(fileEdits));

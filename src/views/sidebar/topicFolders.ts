@@ -3,7 +3,7 @@
  * whose only child is another folder shares its row, as in VS Code's file explorer.
  */
 
-import { addTo, groupBy } from '../../base/collections/multimap.ts';
+import { addTo } from '../../base/collections/multimap.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { findDerivedTopics, isHiddenTopic, removeFailureSuffix } from '../../formats/naming/derivedTopics.ts';
 import { joinLabels } from './labels.ts';
@@ -110,7 +110,7 @@ function buildLevel(
   context: FolderContext,
 ): readonly TreeNode[] {
   const depth = parent.length;
-  const bySegment = groupBy(entries, (entry) => entry.path[depth]);
+  const bySegment = Map.groupBy(entries, (entry) => entry.path[depth]);
   for (const [segment, members] of bySegment) {
     if (segment === undefined || !needsFolder(members, parent)) bySegment.delete(segment);
   }

@@ -21,7 +21,7 @@ import { decodeValues, describeTopic, type RawTopic } from '../raw/topics.ts';
 import { type CleanUp, cleanUp, eventually } from '../support.ts';
 import { PersistentCluster } from './persistentCluster.ts';
 
-/** `npm run test:soak` sets the variable. */
+/** `npm test -- soak` sets the variable. */
 const kills = process.env.EDDY_SOAK === '1' ? 20 : 4;
 const seed = Number(process.env.EDDY_SEED ?? 1);
 const groupId = 'crash.group';

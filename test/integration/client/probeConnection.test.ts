@@ -120,7 +120,7 @@ describe('probeConnection', () => {
   const broker = (offered: string) =>
     createServer((socket) => {
       socket.on('error', () => undefined);
-      socket.on('data', (request) => {
+      socket.on('data', (request: Buffer) => {
         const key = request.readInt16BE(4);
         if (request.readInt32BE(0) > 1_000) socket.resetAndDestroy();
         else if (key === 18) socket.write(Buffer.from([0, 0, 0, 10, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]));

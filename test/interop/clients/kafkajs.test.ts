@@ -16,8 +16,7 @@ const codecs = {
   zstd: kafkajs.CompressionTypes.ZSTD,
 };
 
-describe('KafkaJS', function () {
-  this.timeout(120_000);
+describe('KafkaJS', () => {
   const clean = cleanUp();
   defineClientScenarios(
     {

@@ -7,8 +7,7 @@ import { cleanUp, unique } from '../../conformance/support.ts';
 import { isInstalled, run, splitLines } from './command.ts';
 import { createFeatureRecorder } from './featureRecorder.ts';
 
-describe('kcat', function () {
-  this.timeout(120_000);
+describe('kcat', () => {
   const clean = cleanUp();
 
   before(async function requireKcat() {

@@ -1,5 +1,4 @@
 /** Splits the edges into one segment for each gap between columns, and computes their vertical positions. */
-import { addTo } from '../../../src/base/collections/multimap.ts';
 import type { ArrangedEdge } from './arrangeColumns.ts';
 import { labelSize } from './flowLayout.ts';
 
@@ -100,7 +99,5 @@ export function getClearance({ hasLabel }: Segment): number {
 }
 
 export function groupBy<Item>(items: readonly Item[], getKey: (item: Item) => unknown): Item[][] {
-  const groups = new Map<unknown, Item[]>();
-  for (const item of items) addTo(groups, getKey(item), item);
-  return [...groups.values()];
+  return [...Map.groupBy(items, getKey).values()];
 }

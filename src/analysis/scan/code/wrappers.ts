@@ -3,7 +3,6 @@
  * wrappers that a file declares, and the file's calls to wrappers in other files. See `WrapperSink`.
  */
 
-import { groupBy } from '../../../base/collections/multimap.ts';
 import { selfReference, stringLikeType } from './callPatterns.ts';
 import { type Call, type Expression, type Instance, type ParameterValue, simpleName } from './program.ts';
 import { resolveClasses } from './projectClasses.ts';
@@ -64,7 +63,7 @@ export function findWrapperSites(
   wrappers: readonly WrapperSink[],
   matchedByRules: ReadonlySet<number | undefined>,
 ): readonly TopicSite[] {
-  const byName = groupBy(wrappers, (wrapper) => wrapper.name);
+  const byName = Map.groupBy(wrappers, (wrapper) => wrapper.name);
   return file.program.calls.flatMap((call) =>
     (byName.get(simpleName(call.callee) ?? '') ?? []).flatMap((wrapper): readonly TopicSite[] => {
       const argument = findArgument(wrapper.parameter, call.arguments);

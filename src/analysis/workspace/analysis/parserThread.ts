@@ -47,7 +47,7 @@ export class ParserThread implements Parser {
       resourceLimits: { maxYoungGenerationSizeMb: 4, maxOldGenerationSizeMb: 64 },
     })
       .on('message', (response: ParseResponse) => this.#settle(response))
-      .on('error', (error) => {
+      .on('error', (error: Error) => {
         this.#worker = undefined;
         for (const id of this.#pending.keys()) this.#settle({ id, result: error });
       });

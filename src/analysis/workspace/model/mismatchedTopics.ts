@@ -3,7 +3,6 @@
  * A false pair is worse than a missing one, so only the differences that keep the meaning of a name count.
  */
 
-import { groupBy } from '../../../base/collections/multimap.ts';
 import { mayBeOnlyUse } from '../../../formats/naming/nameHint.ts';
 import { NameIndex } from '../../../formats/naming/nameIndex.ts';
 import { differByTypo, normalizeSpelling } from '../../../formats/naming/typos.ts';
@@ -73,7 +72,7 @@ function indexBySpelling<Topic extends MappedTopic>(topics: readonly Topic[]) {
  * the topics that a listening service publishes to, because they are the output for that input.
  */
 function indexByMeaning<Topic extends MappedTopic<ServiceLocation>>(topics: readonly Topic[]) {
-  const byMeaning = groupBy(topics, (topic) => toMeaningKey(topic.name));
+  const byMeaning = Map.groupBy(topics, (topic) => toMeaningKey(topic.name));
   return ({ name, reads }: Topic): readonly Topic[] => {
     const listeningServices = new Set(serviceNamesIn(reads));
     return (byMeaning.get(toMeaningKey(name)) ?? [])

@@ -3,7 +3,6 @@
  * names and absolute paths, and passes all other fields through. Service names are unique across the folders.
  */
 
-import { groupBy } from '../../../base/collections/multimap.ts';
 import { type AssignmentModel, linkAssignments } from './assignment.ts';
 import type { DeclaredTopic } from './declaredTopic.ts';
 import type { WorkspaceDenial } from './denial.ts';
@@ -159,7 +158,7 @@ function getParent(path: string): string {
 function mergeScans<Item>(scans: readonly (readonly Item[])[], toKey: (item: Item) => string): Item[] {
   if (scans.length === 1) return scans.flat();
   const entries = scans.flatMap((items) => {
-    const itemsByKey = groupBy(items, toKey);
+    const itemsByKey = Map.groupBy(items, toKey);
     return [...itemsByKey];
   });
   return [...new Map(entries).values()].flat();

@@ -3,7 +3,7 @@
  * `cmd/worker`, whose code is in packages below `internal`.
  */
 import { posix } from 'node:path';
-import { addTo, groupBy } from '../../../base/collections/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import type { BuildFiles } from './buildFiles.ts';
 import { findReference } from './findReference.ts';
 import { readModulePath } from './goImportPaths.ts';
@@ -33,7 +33,7 @@ export function readGoModules(
     };
   });
   return manifests.flatMap(({ folder, importPath, words }) => {
-    const packages = groupBy(listSources(folder), (file) => posix.dirname(file.path));
+    const packages = Map.groupBy(listSources(folder), (file) => posix.dirname(file.path));
     const programs = [...packages]
       .filter(([path, sources]) => isProgram(sources, usingFolders.has(path)))
       .map(([path]) => path);

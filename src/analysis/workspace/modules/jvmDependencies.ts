@@ -3,7 +3,7 @@
  * executed, so a dependency in a loop or a condition counts only for the modules that import the library.
  */
 import { posix } from 'node:path';
-import { addTo, groupBy } from '../../../base/collections/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import { nearestFiles } from '../../../base/files/projectPaths.ts';
 import type { BuildFiles } from './buildFiles.ts';
 import { containsFolder, findEnclosingFolder, listReachable } from './moduleGraph.ts';
@@ -42,7 +42,7 @@ export function readJvmDependencies(
 ): ReadonlyMap<string, readonly string[]> {
   const poms = build.list(/^pom\.xml$/).map((path) => readPom(path, build));
   const artifacts = [...poms, ...readGradleBuilds(build)];
-  const byName = groupBy(artifacts, (artifact) => artifact.name);
+  const byName = Map.groupBy(artifacts, (artifact) => artifact.name);
   const find = ({ name, group }: Coordinates, from: Artifact): readonly Artifact[] => {
     const matches = (byName.get(name) ?? []).filter(
       (other) => !group || !other.group || other.group === group,

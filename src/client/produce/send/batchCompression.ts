@@ -1,5 +1,4 @@
 /** The compression of the batches that Eddy publishes. */
-import { requireZstd } from '../../../formats/compression/codecs.ts';
 import type { CompressionCodec } from '../../../formats/protocol/compression.ts';
 
 /** The values of `compression.type`, and `auto`, which compresses only an oversized message. */
@@ -16,8 +15,3 @@ export const codecByChoice: Readonly<Record<CompressionChoice, CompressionCodec 
   lz4: 3,
   zstd: 4,
 };
-
-/** @throws if this version of Node lacks the codec */
-export function requireCodec(choice: CompressionChoice | undefined): void {
-  if (choice === 'zstd') requireZstd();
-}

@@ -2,7 +2,7 @@
  * Reads sockets into one reused buffer. With `data` events, Node.js allocates a buffer for every read of at
  * most 64 KB, and the resulting garbage collections cost more than handling the requests.
  */
-import { Socket, type SocketConstructorOpts } from 'node:net';
+import { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 
 /** The undocumented part of a socket that is needed to move its connection to another socket. */
@@ -29,5 +29,7 @@ export function readSocket(accepted: Socket, onChunk: (chunk: Buffer) => void): 
     onChunk(readBuffer.subarray(0, length));
     return true;
   };
-  return new Socket({ handle, onread: { buffer: readBuffer, callback } } as SocketConstructorOpts);
+  // Node's types omit `handle`.
+  const options: object = { handle, onread: { buffer: readBuffer, callback } };
+  return new Socket(options);
 }

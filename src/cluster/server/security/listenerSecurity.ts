@@ -1,6 +1,9 @@
 /** The security options of a cluster's listeners. */
-import type { JsonWebKey } from 'node:crypto';
+import type { JsonWebKeyInput } from 'node:crypto';
 import type { TokenRules } from '../../broker/sasl/tokenRules.ts';
+
+/** The types of Node.js 22 and 26 declare it under different names. */
+export type JsonWebKey = JsonWebKeyInput['key'] & { readonly kid?: unknown };
 
 export type SaslMechanismName = 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512' | 'OAUTHBEARER';
 

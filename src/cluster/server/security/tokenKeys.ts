@@ -1,14 +1,7 @@
 /** Verifies the signatures of JSON Web Tokens (RFC 7515, 7518) against the configured trusted keys. */
-import {
-  constants,
-  createHmac,
-  createPublicKey,
-  type JsonWebKey,
-  type KeyObject,
-  timingSafeEqual,
-  verify,
-} from 'node:crypto';
+import { constants, createHmac, createPublicKey, type KeyObject, timingSafeEqual, verify } from 'node:crypto';
 import type { CheckSignature, SignedParts } from '../../broker/sasl/tokenRules.ts';
+import type { JsonWebKey } from './listenerSecurity.ts';
 
 interface TrustedKey {
   readonly id: unknown;

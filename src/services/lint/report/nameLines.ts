@@ -1,5 +1,4 @@
 /** Lays out a topic name for a terminal: one `old → new` line, with the problems and locations below it. */
-import { groupBy } from '../../../base/collections/multimap.ts';
 import { displayWidth, escapeUnprintable } from '../../../base/text/textWidth.ts';
 import type { CheckedName } from './lintReport.ts';
 
@@ -42,7 +41,7 @@ function formatHeading({ name, suggestion }: ListedName, { paint, style }: Termi
 
 /** Returns one line per file. If the name was found through a reference in another file, that follows. */
 function formatLocations(occurrences: readonly CheckedName[], layout: TerminalLayout): readonly string[] {
-  const byFile = groupBy(occurrences.slice(0, maxOccurrences), ({ file }) => file);
+  const byFile = Map.groupBy(occurrences.slice(0, maxOccurrences), ({ file }) => file);
   const lines = [...byFile.values()].flatMap((group) => {
     const location = `${escapeUnprintable(group[0]?.file ?? '')}:${group.map(formatPosition).join(', ')}`;
     const references = group.flatMap((occurrence) => formatReference(occurrence, layout));

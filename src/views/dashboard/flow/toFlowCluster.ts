@@ -1,6 +1,5 @@
 /** Converts the polled state of a cluster into the input of the flow graph. */
 
-import { groupBy } from '../../../base/collections/multimap.ts';
 import { assessLists, isDeniedGroup } from '../../../client/assessLists.ts';
 import { findOutage } from '../../../client/findOutage.ts';
 import type { MemberProcess } from '../../../cluster/diagnosis/connections/clientProcess.ts';
@@ -57,7 +56,7 @@ export function toFlowCluster(
       rate: publishers && roundRate(rates.get(name) ?? 0),
     };
   });
-  const processes = groupBy(members, (member) => member.groupId);
+  const processes = Map.groupBy(members, (member) => member.groupId);
   return {
     topics,
     isDenied: (name) => !counts.has(name) && deniedTopics.has(name),

@@ -1,5 +1,5 @@
 /** Collects the offsets, the progress, the owners and the rates of each partition that the view shows. */
-import { addTo, groupBy } from '../../../base/collections/multimap.ts';
+import { addTo } from '../../../base/collections/multimap.ts';
 import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import type { GroupDetail, GroupPartition, TopicInfo } from '../../../client/model.ts';
 import { formatPartition } from '../../../cluster/diagnosis/clusterState.ts';
@@ -58,7 +58,7 @@ export function listShownPartitions(
  * supply the rates of the others.
  */
 export function measureRates(partitions: readonly ShownPartition[]): PartitionRates {
-  const byMember = groupBy(partitions, (partition) => partition.memberIds[0]);
+  const byMember = Map.groupBy(partitions, (partition) => partition.memberIds[0]);
   const total = sumRates([...byMember.values()].map(measureMember));
   const progress = listProgress(partitions);
   if (typeof findBatchRate(progress) === 'number') return total;

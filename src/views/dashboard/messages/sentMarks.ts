@@ -1,7 +1,6 @@
 /** Stores which dead letters were sent back, so that a reload or another tab does not deliver them again. */
 
 import * as z from 'zod/mini';
-import { groupBy } from '../../../base/collections/multimap.ts';
 import type { UntypedStorage } from '../../../base/storedData/stateStorage.ts';
 import type { ClusterInfo } from '../../../client/model.ts';
 import { findSpan, mergeSpans, replaceSpan } from '../../../cluster/diagnosis/history/spans.ts';
@@ -53,7 +52,7 @@ export class SentMarks {
     const certainty = mark === 'possiblySent' ? { isUncertain: true } : {};
     const marks = structuredClone(this.#read());
     const toKey = createKeyFunction(cluster);
-    const byPartition = groupBy(records, toKey);
+    const byPartition = Map.groupBy(records, toKey);
     for (const [key, sent] of byPartition) {
       const spans = marks.get(key) ?? [];
       const maxTimestamp = sent.reduce((max, { timestamp }) => Math.max(max, timestamp), 0);

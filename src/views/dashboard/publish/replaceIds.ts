@@ -1,5 +1,4 @@
 /** Replaces the suggested IDs of a draft, and retains the user's input. The webview uses it too. */
-import { groupBy } from '../../../base/collections/multimap.ts';
 import { isSameId, listPlaces, type PlaceChange, writePlaces } from '../../../formats/messages/ids/places.ts';
 import type { Draft, PlacedId } from './publishRequests.ts';
 
@@ -29,7 +28,7 @@ export function listUneditedIds(draft: Draft): readonly PlacedId[] {
 
 /** Returns the places of each ID. */
 export function groupIds(ids: readonly PlacedId[]): readonly (readonly PlacedId[])[] {
-  const groups = groupBy(ids, (placed) => placed.group);
+  const groups = Map.groupBy(ids, (placed) => placed.group);
   return [...groups.values()];
 }
 

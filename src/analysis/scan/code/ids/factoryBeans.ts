@@ -1,5 +1,4 @@
 /** Reads the Spring beans from which a listener gets its default group. */
-import { groupBy } from '../../../../base/collections/multimap.ts';
 import { partitionPoint } from '../../../../base/collections/partitionPoint.ts';
 import { type CodeValue, toCodeValue } from '../codeValue.ts';
 import { ExactEvaluator } from '../exact/exactEvaluator.ts';
@@ -37,7 +36,7 @@ export function findFactoryBeans(
     .filter(({ owner, parameter }) => owner !== undefined && parameter === undefined)
     .sort((a, b) => (a.end ?? 0) - (b.end ?? 0));
   const memberAt = (offset: number) => members[partitionPoint(members, ({ end = 0 }) => end <= offset)];
-  const callsByMember = groupBy(program.calls, (call) => memberAt(call.offset));
+  const callsByMember = Map.groupBy(program.calls, (call) => memberAt(call.offset));
   const readNames = ({ arguments: args }: Call) =>
     args
       .filter(({ name = 'value' }) => name === 'value' || name === 'name')

@@ -3,7 +3,6 @@
  * file supplies becomes a sink, as a topic name does.
  */
 
-import { groupBy } from '../../../../base/collections/multimap.ts';
 import { partitionPoint } from '../../../../base/collections/partitionPoint.ts';
 import { isTestPath } from '../../../../base/files/projectPaths.ts';
 import { LineIndex } from '../../../../base/text/lineIndex.ts';
@@ -78,7 +77,7 @@ export function findIds(
     );
     return { ...site, value, line: lines.lineAt(site.offset), suppliedBy: siteSinks.map(sinkId), isSetting };
   });
-  const nodes = groupBy([...program.calls, ...program.structs], (node) => node.offset);
+  const nodes = Map.groupBy([...program.calls, ...program.structs], (node) => node.offset);
   const annotations = program.calls
     .filter(({ form, callee }) => form === 'annotation' && clientAnnotation.test(expressionText(callee)))
     .sort((a, b) => a.offset - b.offset);

@@ -9,7 +9,7 @@ const root = join(import.meta.dirname, '../../../../..');
 
 describe('grammars in the package', () => {
   it('are exactly those that the recognisers use', () => {
-    const build = readFileSync(join(root, 'scripts/build/bundles.mjs'), 'utf8');
+    const build = readFileSync(join(root, 'scripts/build/bundles.ts'), 'utf8');
     const [, list = ''] = /const languages = \[([^\]]*)\]/.exec(build) ?? [];
     const shipped = [...list.matchAll(/'([\w-]+)'/g), ...build.matchAll(/tree-sitter-(\w+)\.wasm'/g)];
     // The Scala examples are in a unit test, not in the corpus.

@@ -5,6 +5,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
+import type { BuildOptions } from 'esbuild';
 import {
   asciiOutput,
   lazyBundles,
@@ -12,7 +13,7 @@ import {
   sharedLibraries,
   sharedVscodeImport,
   withoutLatin1Decoder,
-} from './plugins.mjs';
+} from './plugins.ts';
 
 const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
 
@@ -21,7 +22,7 @@ const common = {
   outdir: 'dist',
   logLevel: 'warning',
   metafile: true,
-};
+} satisfies BuildOptions;
 
 const node = {
   ...common,
@@ -35,7 +36,7 @@ const node = {
   alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
   banner: { js: "const importMetaUrl = require('node:url').pathToFileURL(__filename).href;" },
   define: { 'import.meta.url': 'importMetaUrl', 'import.meta.main': 'false' },
-};
+} satisfies BuildOptions;
 
 /** These modules take a fifth of the startup time of a cluster, and most clusters never need them. */
 const rareModules = ['node:crypto', 'node:tls', 're2js', 'string-width'];
@@ -44,7 +45,7 @@ const formatLibraries = ['@marcbachmann/cel-js', '@msgpack/msgpack', 'iconv-lite
 const unusedAtActivation = ['node:child_process', 'node:dgram', 'node:dns/promises', 'node:net', 'node:tls'];
 
 /** The esbuild options of each name that `--only` accepts. */
-export const builds = {
+export const builds: Readonly<Record<string, BuildOptions>> = {
   extension: {
     ...node,
     entryPoints: { extension: 'src/extensionLauncher.ts', extensionMain: 'src/extension.ts' },
@@ -117,7 +118,7 @@ export const builds = {
   mcpLibraries: { ...node, entryPoints: { mcpLibraries: 'src/mcp/mcpLibraries.ts' } },
   servers: {
     ...node,
-    entryPoints: { servers: 'scripts/build/servers.mjs' },
+    entryPoints: { servers: 'scripts/build/servers.ts' },
     // `ws` would otherwise load optional native modules from the folders above the bundle.
     define: {
       ...node.define,
@@ -168,7 +169,7 @@ const grammars = [
 ];
 
 /** The files that a build copies, as a map from the target to the source. A `.br` target is compressed. */
-export const copiedFiles = {
+export const copiedFiles: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   lint: {
     // When it is bundled, the parser cannot find Node's `require`.
     'dist/treeSitter.cjs': `${parsers}/tree-sitter.js`,

@@ -1,10 +1,13 @@
+/** Reports the builds of `npm run watch`. */
+import type { Message, Plugin } from 'esbuild';
+
 /**
  * Returns a function that creates the esbuild plugin of each named build. The plugins report overlapping
  * builds as one, so that the debugger waits for all bundles. `.vscode/tasks.json` matches the printed lines.
  */
-export function createWatchReporter(names) {
+export function createWatchReporter(names: readonly string[]): (name: string) => Plugin {
   const pending = new Set(names);
-  const problemsByBuild = new Map();
+  const problemsByBuild = new Map<string, readonly string[]>();
   console.log('build started');
   return (name) => ({
     name: 'watch-reporter',
@@ -29,8 +32,8 @@ export function createWatchReporter(names) {
   });
 }
 
-function formatProblem(severity, { location, text }) {
+function formatProblem(severity: string, { location, text }: Message): string {
   // VS Code needs a file for each problem, but the error of a missing entry point has none.
-  const { file, line, column } = location ?? { file: 'scripts/build/bundles.mjs', line: 1, column: 0 };
+  const { file, line, column } = location ?? { file: 'scripts/build/bundles.ts', line: 1, column: 0 };
   return `${file}:${line}:${column + 1}: ${severity}: ${text}`;
 }

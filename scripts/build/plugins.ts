@@ -1,5 +1,7 @@
 /** The esbuild plugins that split the bundles, and that make them smaller or faster to load. */
 import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { OnResolveResult, Plugin, PluginBuild } from 'esbuild';
 
 /** A dynamic import of one of these modules becomes a `require` of its own bundle. */
 const lazyChunks = [
@@ -18,7 +20,7 @@ const lazyChunks = [
 /**
  * Splits off the named lazy bundles, or all of them if none is named. The other modules are bundled normally.
  */
-export function lazyBundles(...names) {
+export function lazyBundles(...names: readonly string[]): Plugin {
   return {
     name: 'lazy-bundles',
     setup(build) {
@@ -28,7 +30,7 @@ export function lazyBundles(...names) {
           if (kind === 'entry-point') return undefined;
           if (kind === 'dynamic-import') {
             // A bundle does not load itself.
-            if (importer.endsWith(`${chunk}.mjs`)) return undefined;
+            if (importer.endsWith(join('scripts', 'build', `${chunk}.ts`))) return undefined;
             return externalBundle(build, chunk);
           }
           return { errors: [{ text: `${path} belongs to a lazy bundle: import it with import()` }] };
@@ -51,7 +53,7 @@ const sharedChunks = [
  * Keeps the named libraries, or all of them, in separate bundles, so that they are shipped only once. Each
  * one loads with the first module that imports it, or on its first use if `lazyModules` also lists it.
  */
-export function sharedLibraries(...names) {
+export function sharedLibraries(...names: readonly string[]): Plugin {
   return {
     name: 'shared-libraries',
     setup(build) {
@@ -64,13 +66,13 @@ export function sharedLibraries(...names) {
 }
 
 /** Refers to another bundle of `dist`. The bundles of the npm package's API are one folder deeper. */
-function externalBundle(build, name) {
-  const isNested = Object.keys(build.initialOptions.entryPoints).some((entry) => entry.includes('/'));
+function externalBundle(build: PluginBuild, name: string): OnResolveResult {
+  const isNested = Object.keys(build.initialOptions.entryPoints ?? {}).some((entry) => entry.includes('/'));
   return { path: `${isNested ? '..' : '.'}/${name}.cjs`, external: true };
 }
 
 /** iconv-lite creates a Latin-1 `TextDecoder` when it loads, which throws in a Node without full ICU. */
-export function withoutLatin1Decoder() {
+export function withoutLatin1Decoder(): Plugin {
   return {
     name: 'without-latin1-decoder',
     setup(build) {
@@ -85,7 +87,7 @@ export function withoutLatin1Decoder() {
 }
 
 /** Evaluates each of these modules on the first use of one of its exports, instead of at startup. */
-export function lazyModules(...modules) {
+export function lazyModules(...modules: readonly string[]): Plugin {
   const namespace = 'lazy-module';
   const filter = new RegExp(`^(${modules.join('|')})$`);
   return {
@@ -118,7 +120,7 @@ export function lazyModules(...modules) {
  * Imports `vscode` once for the whole bundle. Otherwise, esbuild copies all properties of the API for each
  * file that imports it.
  */
-export function sharedVscodeImport() {
+export function sharedVscodeImport(): Plugin {
   const namespace = 'shared-import';
   return {
     name: 'shared-vscode-import',
@@ -135,8 +137,9 @@ export function sharedVscodeImport() {
  * Escapes the non-ASCII characters of regular expressions, which esbuild leaves unchanged. With one such
  * character, Node decodes the whole bundle into a string with two bytes per character, which is much slower.
  */
-export function asciiOutput() {
-  const toEscape = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+export function asciiOutput(): Plugin {
+  const toEscape = (character: string): string =>
+    `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return {
     name: 'ascii-output',
     setup(build) {

@@ -3,11 +3,25 @@
  * from the licence or the source of the work. Check the lines when you update the package that contains it.
  */
 
-const mit = (copyright) => ({ licence: 'MIT', copyright: `Copyright (c) ${copyright}` });
-const apache = (copyright) => ({ licence: 'Apache-2.0', copyright: `Copyright ${copyright}` });
+export interface Credit {
+  readonly licence: 'MIT' | 'Apache-2.0' | 'BSD-3-Clause';
+  readonly copyright?: string;
+  /** A licence file. */
+  readonly file?: string;
+  /** A source file that starts with the licence as a comment. */
+  readonly header?: string;
+}
+
+type Credits = Readonly<Record<string, Credit>>;
+
+const mit = (copyright: string): Credit => ({ licence: 'MIT', copyright: `Copyright (c) ${copyright}` });
+const apache = (copyright: string): Credit => ({
+  licence: 'Apache-2.0',
+  copyright: `Copyright ${copyright}`,
+});
 
 /** Packages that are published without a licence file. */
-export const missingLicences = {
+export const missingLicences: Credits = {
   '@bufbuild/protobuf': apache('2021-2026 Buf Technologies, Inc.'),
   '@microsoft/fast-element': mit('Microsoft Corporation'),
   '@microsoft/fast-foundation': mit('Microsoft Corporation'),
@@ -15,11 +29,8 @@ export const missingLicences = {
   '@vscode/l10n': mit('Microsoft Corporation'),
 };
 
-/**
- * Other works that a package or a source file contains, so esbuild does not report them. `file` is a licence
- * file, and `header` is a source file that starts with the licence as a comment.
- */
-export const containedWorks = {
+/** Other works that a package or a source file contains, so esbuild does not report them. */
+export const containedWorks: Readonly<Record<string, Credits>> = {
   '@bufbuild/protobuf': {
     'Protocol Buffers (varint coding and well-known types)': {
       licence: 'BSD-3-Clause',
@@ -54,7 +65,7 @@ export const containedWorks = {
 };
 
 /** Attributions that a licence requires in addition to its text. */
-export const attributions = {
+export const attributions: Readonly<Record<string, string>> = {
   '@vscode/codicons':
     'The icon font codicon.ttf is by Microsoft Corporation and contributors. It is unmodified.',
 };

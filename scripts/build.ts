@@ -1,16 +1,14 @@
 /**
- * Builds `dist/`: `node scripts/build.mjs [--production] [--watch] [--npm | --only=name,…]`. `--npm` builds
- * only what the npm package contains. The build must run on Node 20, so it is written in JavaScript.
+ * Builds `dist/`: `node scripts/build.ts [--production] [--watch] [--npm | --only=name,…]`. `--npm` builds
+ * only what the npm package contains.
  */
 import { chmod, copyFile, mkdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { brotliCompressSync, constants } from 'node:zlib';
-import { builds, copiedFiles, editorBuilds } from './build/bundles.mjs';
-import { createNotices } from './build/notices.mjs';
-import { createWatchReporter } from './build/watchReporter.mjs';
-
-// npm 10 runs `prepare` even for `npm pack --ignore-scripts`. The tests pack the bundles while they use them.
-if (process.env.npm_command === 'pack' && process.env.npm_config_ignore_scripts === 'true') process.exit(0);
+import type { BuildContext, BuildFailure } from 'esbuild';
+import { builds, copiedFiles, editorBuilds } from './build/bundles.ts';
+import { createNotices } from './build/notices.ts';
+import { createWatchReporter } from './build/watchReporter.ts';
 
 const { context } = await import('esbuild').catch(() => {
   console.error(
@@ -38,12 +36,12 @@ for (const [target, source] of copies) {
   else await copyFile(source, target);
 }
 
-const mode = { minify: production, sourcemap: production ? false : 'linked' };
+const mode = { minify: production, sourcemap: production ? false : 'linked' } as const;
 if (watch) {
   console.log(`watching: ${selected.join(', ')}`);
   const createReporterPlugin = createWatchReporter(selected);
   for (const name of selected) {
-    const plugins = [...(builds[name].plugins ?? []), createReporterPlugin(name)];
+    const plugins = [...(builds[name]?.plugins ?? []), createReporterPlugin(name)];
     const buildContext = await context({ ...builds[name], ...mode, plugins, logLevel: 'silent' });
     await buildContext.watch();
   }
@@ -59,27 +57,28 @@ if (watch) {
 }
 
 /** Returns the input files that have contributed to the output. */
-async function buildOnce(buildContext) {
+async function buildOnce(buildContext: BuildContext): Promise<readonly string[]> {
   try {
-    const { metafile } = await buildContext.rebuild();
+    const { metafile = fail('no metafile') } = await buildContext.rebuild();
     for (const file of Object.keys(metafile.outputs).filter((name) => !name.endsWith('.map'))) {
       console.log(`${file}  ${Math.round((await stat(file)).size / 1024)} KB`);
     }
     const inputs = Object.values(metafile.outputs).flatMap((output) => Object.entries(output.inputs));
     return inputs.filter(([, { bytesInOutput }]) => bytesInOutput > 0).map(([file]) => file);
   } catch (error) {
-    return fail(error.errors === undefined ? String(error) : `${error.errors.length} errors`);
+    const { errors } = error as Partial<BuildFailure>;
+    return fail(errors === undefined ? String(error) : `${errors.length} errors`);
   } finally {
     await buildContext.dispose();
   }
 }
 
 /** The default quality would make the build many times slower. */
-function compress(bytes) {
+function compress(bytes: Buffer): Buffer {
   return brotliCompressSync(bytes, { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } });
 }
 
-function fail(reason) {
+function fail(reason: string): never {
   console.error(`build failed: ${reason}`);
   process.exit(1);
 }
