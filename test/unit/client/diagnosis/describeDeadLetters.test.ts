@@ -6,10 +6,14 @@ describe('describeDeadLetters', () => {
   it('gives no count or mismatch for a topic with a partition that could not be read', async () => {
     const partition = { topic: 'orders-dlt', partition: 0 };
     const topics = ['orders-dlt', 'orders.DLT'].map((name) => ({ name, partitions: [{}, {}] }));
+    const responses = {
+      messageCounts: { counts: [{ ...partition, count: 2 }] },
+      failures: { overview: { topics: [], earlyCommitters: [] }, now: 0 },
+    };
     const service = {
       metadata: async () => ({ topics }),
       offsets: async () => [{ ...partition, low: 0, high: 2 }],
-      eddy: async () => ({ request: async () => ({ counts: [{ ...partition, count: 2 }] }) }),
+      eddy: async () => ({ request: async (_: unknown, type: keyof typeof responses) => responses[type] }),
       describeGroups: async () => [],
       read: () => Promise.reject(new Error('timed out')),
     } as unknown as ClusterService;
