@@ -2,6 +2,7 @@
  * Applies `HTTPS_PROXY` to the command line's HTTPS requests. In the editor, VS Code does this. If the proxy
  * fails, the request fails: a direct connection would send a login on a route that the user has not chosen.
  */
+import { once } from 'node:events';
 import type { ClientRequest } from 'node:http';
 import https from 'node:https';
 import type { Socket } from 'node:net';
@@ -45,11 +46,13 @@ class ProxyAgent extends HttpsProxyAgent<string> {
     // The library delegates the request if the result is an agent.
     if (isExemptFromProxy(options.host ?? 'localhost', Number(options.port)))
       return this.#directAgent as never;
-    try {
-      return await withSystemAuthorities({}, () => this.#openTunnel(request, options));
-    } catch (error) {
-      throw new Error(`The proxy opened no connection (${errorMessage(error) || errorCode(error)}).`);
-    }
+    const socket = await withSystemAuthorities({}, () => this.#openTunnel(request, options)).catch(
+      (error: unknown) => {
+        throw new Error(`The proxy opened no connection (${errorMessage(error) || errorCode(error)}).`);
+      },
+    );
+    await waitForHandshake(socket);
+    return socket;
   }
 
   async #openTunnel(request: ClientRequest, options: ConnectOptions): Promise<Socket> {
@@ -65,4 +68,12 @@ class ProxyAgent extends HttpsProxyAgent<string> {
     socket.destroy();
     throw new Error(status === 407 ? 'HTTP 407: its URL needs a valid user:password@' : `HTTP ${status}`);
   }
+}
+
+/** Node.js 26.15 closes a socket with unread data, such as a fast server's part of the handshake. */
+async function waitForHandshake(socket: Socket): Promise<void> {
+  const fail = (): void => void socket.destroy(new Error('The server did not complete the TLS handshake.'));
+  socket.once('timeout', fail);
+  await once(socket, 'secureConnect');
+  socket.off('timeout', fail);
 }
