@@ -23,8 +23,9 @@ const value = Buffer.from('value');
 
 async function start(ports: readonly number[], configs: Readonly<Record<string, string>>) {
   const defaults = { autoCreateTopics: false, defaultPartitions: 1, defaultReplicationFactor: 1 };
+  const limits = { memoryLimitMebibytes: 112, diskLimitMebibytes: 0 };
   const server = await startCluster(
-    { ...defaults, ports, configs, topics: [], memoryLimitMebibytes: 128, schemaRegistryPort: 0 },
+    { ...defaults, ...limits, ports, configs, topics: [], schemaRegistryPort: 0 },
     { onFailure: (error) => assert.ifError(error), log: () => {}, memoryChanged: () => {} },
   );
   const bootstrapServers = server.nodes.map(({ port }) => `127.0.0.1:${port}`);
@@ -111,7 +112,7 @@ describe('cloneTopic', () => {
         { compression: 'zstd' },
       );
     const [warning = ''] = describeClonePlan(await planClone(options), l10n);
-    assert.match(warning, /needs about 124 MiB, but the target has room for 1\d\d.* lose their oldest/);
+    assert.match(warning, /needs about 124 MiB, but the target has room for 1\d\d MiB\.$/);
   });
 
   it('registers missing schemas in the order of their versions, but not while planning', async () => {

@@ -165,7 +165,8 @@ describe('ProgressSession', () => {
   it('keeps polling while a committed message waits in a retry topic', async () => {
     const link = { topic: `${topic}-retry`, partition: 0, offset: 0, kind: 'retry' };
     const delivery = { group: 'stock', state: 'committed', count: 1, copies: [{ link }] };
-    const response = { partitions: [], histories: [{ deliveries: [delivery], deadLetters: [link] }] };
+    const histories = [{ deliveries: [delivery], deadLetters: [link] }];
+    const response = { partitions: [], histories, overview: { topics: [], earlyCommitters: [] }, now: 0 };
     Object.assign(service, { committed: 3, eddy: async () => ({ request: async () => response }) });
     publish();
     await clock.advance(120_000);
