@@ -3,6 +3,9 @@
 
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
@@ -28,6 +31,31 @@ describe('the schema registry of the broker command', () => {
     const url = new URL('/subjects', String((await lines.next()).value).replace(/^registry /, ''));
     assert.deepEqual(await (await fetch(url)).json(), ['a', 'b', 'people/customer.proto']);
     assertFails(`--schema-registry ${url.port}`, 1, /Port \d+ on 127.0.0.1 is in use/);
+  });
+
+  it('is the default of the commands that publish to its cluster', async () => {
+    using broker = spawn(
+      process.execPath,
+      command('--schema-registry 0 --topic a:1 --schema a-value=order.avsc'),
+      { cwd },
+    );
+    const [ready] = await once(createInterface({ input: broker.stdout }), 'line');
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'eddy-registry-'));
+    const file = join(folder.path, 'order.kafka');
+    const value = '{"unknown": 1}';
+    writeFileSync(file, `PRODUCER\ntopic: a\n${value}\n`);
+    for (const args of [
+      ['publish', 'a'],
+      ['run', file],
+    ]) {
+      const servers = ['--bootstrap-servers', ready.replace(/^ready /, '')];
+      const { status, stdout, stderr } = spawnSync(process.execPath, [cli, ...args, ...servers], {
+        input: value,
+        encoding: 'utf8',
+      });
+      assert.match(stdout + stderr, /The field "id" is missing/);
+      assert.notEqual(status, 0);
+    }
   });
 
   it('does not start with a schema that it cannot register', () => {

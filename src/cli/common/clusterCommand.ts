@@ -13,6 +13,7 @@ import type { PackedMessages } from '../../client/produce/send/packedMessages.ts
 import { RegistryClient } from '../../client/schemas/registryClient.ts';
 import { type RegistryAdmin, RegistryError } from '../../client/schemas/registryService.ts';
 import type { RecordToSend } from '../../formats/messages/message.ts';
+import { findOwnRegistry } from '../../services/clusters/embedded/probe.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import { registryVariable, serversVariable } from '../../services/project/clusterVariables.ts';
 import { formatFinding } from '../../services/savedClusters/formatFinding.ts';
@@ -32,6 +33,8 @@ export interface ClusterArguments extends ClusterSelection {
   readonly isChange?: boolean;
   /** If true, the command can delete data, so it checks which project owns the cluster. */
   readonly canDelete?: boolean;
+  /** If true, a local Eddy cluster's own registry is the default, so that a topic's schema is not missed. */
+  readonly publishes?: boolean;
   /** If true, the command shows the address in its own confirmation, so the cluster need not be Eddy. */
   readonly confirmsAddress?: boolean;
   /** The path of the cluster file, if an option selects it. */
@@ -92,8 +95,6 @@ export async function withCluster(
   const resolved = await resolveCluster(cluster);
   const { isChange, security } = cluster;
   const profile = { ...resolved.profile, ...selectNaming(cluster, resolved), ...(security && { security }) };
-  const registry =
-    profile.schemaRegistry && new RegistryClient(profile.schemaRegistry, profile.readOnlyReason);
   const note = formatAddressNote(resolved);
   if (isChange) printError(note);
   // A pipeline that publishes to the address in its own arguments stays silent.
@@ -106,6 +107,8 @@ export async function withCluster(
       throw error;
     }));
   const service = new TerminalClient({ ...profile, beforeWrite }, isAddressKnown ? undefined : note);
+  const address = profile.schemaRegistry ?? (cluster.publishes ? await findOwnRegistry(service) : undefined);
+  const registry = address && new RegistryClient(address, profile.readOnlyReason);
   try {
     if (cluster.canDelete) await checkClusterOwner(service, resolved, cluster.file);
     const code = await work(service, registry);

@@ -1,5 +1,6 @@
 /** Finds a running Eddy cluster that `eddy mcp` uses instead of starting one. */
 import { ClusterClient } from '../../client/clusterClient.ts';
+import { findOwnRegistry } from '../../services/clusters/embedded/probe.ts';
 import type { ClusterFile } from '../../services/project/clusterFile.ts';
 import { serversVariable, windowVariable } from '../../services/project/clusterVariables.ts';
 import { loadClusterFile } from '../../services/project/loadClusterFile.ts';
@@ -24,13 +25,15 @@ export async function joinCluster(
   if (source === 'default') return undefined;
   const servers = profile.bootstrapServers.join(',');
   const client = new ClusterClient({ profile });
-  const isUsable = await canServeProject(client, source === serversVariable ? {} : project)
-    .catch(() => false)
-    .finally(() => client.close());
+  const isUsable = await canServeProject(client, source === serversVariable ? {} : project).catch(
+    () => false,
+  );
+  const registry = profile.schemaRegistry ?? (isUsable ? await findOwnRegistry(client) : undefined);
+  await client.close();
   if (isUsable)
     return {
       servers,
-      registryUrl: profile.schemaRegistry?.url,
+      registryUrl: registry?.url,
       security: {},
       isJoined: true,
       close: async () => {},

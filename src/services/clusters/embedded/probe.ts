@@ -62,6 +62,18 @@ export async function findRegistry(
   return undefined;
 }
 
+/** Like `findRegistry`, but uses the connections of a client. Never rejects. */
+export async function findOwnRegistry(client: ClusterClient): Promise<ProbedCluster['schemaRegistry']> {
+  return await inBackground(async () => {
+    if ((await client.eddy()) === undefined) return undefined;
+    for (const { id } of (await client.metadata([])).brokers) {
+      const configs = await readEddyConfigs(client, id);
+      if (configs !== undefined) return isThisMachine(configs.machine) ? configs.schemaRegistry : undefined;
+    }
+    return undefined;
+  }).catch(() => undefined);
+}
+
 /** Returns undefined if the broker does not return its configs. Never rejects. */
 export async function readEddyConfigs(
   { admin }: ClusterClient,
