@@ -88,7 +88,7 @@ describe('a project file that Eddy has saved', function () {
     const dashboard = dashboardFrame(editor.page);
     await dashboard.getByRole('button', { name: 'Message actions' }).click();
     await dashboard.getByRole('button', { name: 'Keep as test message' }).click();
-    await dashboard.getByText('are not saved: Authorization').waitFor();
+    await dashboard.getByRole('form').getByText('are not saved: Authorization').waitFor();
     assert.match(editor.readFile('test-messages.kafka'), /^headers: source=web$/m);
   });
 
