@@ -155,10 +155,14 @@ export async function installShrinkwrap(folder: string, ...replacements: string[
   await runNpm(folder, 'install', '--omit=dev', '--no-audit', '--no-fund', ...replacements);
 }
 
-/** Skips install scripts, which need a compiler. `replaceNativeModules` replaces the required modules. */
+/**
+ * Skips install scripts, which need a compiler. `replaceNativeModules` replaces the required modules.
+ * The workbench declares an older Node.js, and `npm run` passes on this project's `engine-strict`.
+ */
 function runNpm(cwd: string, ...args: string[]): Promise<void> {
   const options = { cwd, env: npmEnvironment() };
-  return runQuietly(...shellCommand('npm', [...args, '--ignore-scripts', '--loglevel=error'], options));
+  const flags = ['--ignore-scripts', '--no-engine-strict', '--loglevel=error'];
+  return runQuietly(...shellCommand('npm', [...args, ...flags], options));
 }
 
 /** Returns the size of a file or folder in bytes. A path that npm removes during the walk counts as 0. */

@@ -42,7 +42,7 @@ describe('the installation of the browser workbench', () => {
     execFileSync('tar', ['-czf', 'locked.tgz', 'package'], { cwd: folder });
     // Only the lockfile contains the location of the package.
     writeFileSync(join(folder, '.npmrc'), 'offline=true');
-    const manifest = { dependencies: { locked: '^1.0.0' } };
+    const manifest = { engines: { node: '22' }, dependencies: { locked: '^1.0.0' } };
     writeJson('package.json', manifest);
     writeJson('npm-shrinkwrap.json', {
       lockfileVersion: 3,
