@@ -54,19 +54,13 @@ export const allowedSkips: readonly AllowedSkip[] = [
   },
   {
     file: 'test/conformance/eddy/publishWait.test.ts',
-    title: 'reports a dead letter',
+    title: 'dead letter',
     clusters: kafkaClusters,
     reason: 'Only Eddy links a dead letter to its message.',
   },
   {
     file: 'test/conformance/eddy/publishWait.test.ts',
     title: 'finds one failure',
-    clusters: kafkaClusters,
-    reason: 'Only Eddy links a dead letter to its message.',
-  },
-  {
-    file: 'test/conformance/eddy/publishWait.test.ts',
-    title: 'follows a retry copy',
     clusters: kafkaClusters,
     reason: 'Only Eddy links a dead letter to its message.',
   },
