@@ -66,6 +66,8 @@ function requireFreeSpace(): void {
 function start(directory: 'full' | 'empty'): Promise<ServerProcess> {
   return startEddy([
     ...['--brokers', String(replicas), '--data-dir', join(folder, directory)],
+    // With a small cache, the peak memory shows what the storage itself needs.
+    ...['--memory-limit', '80'],
     ...['--disk-limit', String(megabytes + 10_240), '--set', 'log.cleaner.backoff.ms=1000'],
   ]);
 }
