@@ -18,7 +18,7 @@ export interface Option extends Details {
   readonly description: string;
   /** The name of the value, such as `FILE`. */
   readonly placeholder?: string;
-  /** The command validates these values. An upper-case entry stands for a kind of value, such as `TIME`. */
+  /** The command validates these values. An upper-case entry, such as `TIME`, is a placeholder. */
   readonly choices?: readonly string[];
   /** True if the parser collects several values only so that the command can reject them. */
   readonly isSingle?: boolean;

@@ -1,7 +1,7 @@
 /**
  * The private folder for the files of a temporary cluster. It is created with the first write, in the user's
- * cache folder, because the system's temporary folder can be memory. A lock file beside it names its process,
- * so that a later start can remove it after a crash.
+ * cache folder, because the system's temporary folder can be stored in memory. A lock file identifies the
+ * process that owns the folder, so that a later start can remove the folder after a crash.
  */
 import { randomUUID } from 'node:crypto';
 import { closeSync, existsSync, mkdirSync, openSync, statSync, writeFileSync } from 'node:fs';
