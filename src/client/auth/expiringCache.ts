@@ -48,11 +48,7 @@ export class ExpiringCache<Value> {
         (expiresAtMs === undefined ? defaultLifetimeMs : refreshFraction * (expiresAtMs - now));
       return value;
     } catch (error) {
-      // The failure is cached for `failureTtlMs`. A timer clears it instead of a timestamp check, because the
-      // system clock may be set back.
-      setTimeout(() => {
-        this.#current = undefined;
-      }, this.#failureTtlMs).unref();
+      this.#refreshAtMs = monotonicNow() + this.#failureTtlMs;
       throw error;
     }
   }
