@@ -108,6 +108,13 @@ describe('a user with few permissions', () => {
     assert.equal(code, 3);
   });
 
+  it('publish --wait stops before the send, because it could not see a dead letter', async () => {
+    await writeFile(join(folder, 'order.txt'), 'bad\n');
+    const { code, stdout, stderr } = await runEddy('publish shop.orders order.txt --wait');
+    assert.match(stderr, /nothing was sent.*\n.*No Describe permission on the cluster/);
+    assert.deepEqual([code, stdout], [3, '']);
+  });
+
   it('group reset names the missing permission', async () => {
     const { code, stderr } = await runEddy('group reset audit.trail --topic shop.orders --to earliest --yes');
     assert.match(stderr, /No Read permission on group "audit\.trail"/);

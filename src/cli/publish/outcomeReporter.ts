@@ -15,6 +15,7 @@ import type { MessageToSend } from '../../formats/messages/message.ts';
 import { describeMessageProgress } from '../../services/outcomes/describeMessageProgress.ts';
 import {
   isCleanlyCommitted,
+  listEarlyCommits,
   listWatchedGroups,
   OutcomeWaiter,
   type SendOutcomes,
@@ -24,7 +25,7 @@ import { describeReadCommand, describeStuckCommands } from '../common/messageCom
 import { printError, writeStdout } from '../common/output.ts';
 import type { ClusterSelection } from '../common/resolveCluster.ts';
 import { clearProgress, formatMessageCount, showProgress } from '../common/terminalProgress.ts';
-import { checkListenersRun } from './checkListenersRun.ts';
+import { checkListenersRun, listFailureTopics } from './projectCode.ts';
 
 interface ReporterOptions {
   readonly topic: string;
@@ -48,8 +49,20 @@ export class OutcomeReporter {
   /** The commits that were printed before the end of the wait. */
   #printed: Promise<string> | undefined;
 
-  /** Call it before the send. */
-  constructor(service: ClusterService, options: ReporterOptions) {
+  /**
+   * Call it before the send.
+   * @throws {KafkaError} if an Eddy cluster does not report its dead letters, so a failure would look like a commit
+   */
+  static async start(service: ClusterService, options: ReporterOptions): Promise<OutcomeReporter> {
+    const control = await service.eddy();
+    await control?.request({ type: 'readFailures' }, 'failures').catch((error: unknown) => {
+      printError('nothing was sent, because --wait cannot see the dead letters of this cluster');
+      throw error;
+    });
+    return new OutcomeReporter(service, options);
+  }
+
+  private constructor(service: ClusterService, options: ReporterOptions) {
     this.#waiter = new OutcomeWaiter(service, options.topic, options.groups);
     this.#options = options;
   }
@@ -71,7 +84,12 @@ export class OutcomeReporter {
     }
     const { topic, groups, workspace, timeoutMs, signal } = this.#options;
     const outcomes = await this.#waiter
-      .wait(this.#sent, { timeoutMs, signal, onUpdate: (update) => this.#onUpdate(update) })
+      .wait(this.#sent, {
+        timeoutMs,
+        signal,
+        onUpdate: (update) => this.#onUpdate(update),
+        listPlannedTopics: () => listFailureTopics(workspace, topic),
+      })
       .catch((error: unknown) => {
         printError('the messages were sent, but their outcome is unknown');
         throw error;
@@ -104,7 +122,7 @@ export class OutcomeReporter {
     if (watched.length > 0) {
       this.#printed = this.#print(outcomes);
       printError(
-        `${formatList(watched)} can commit before the handler ends. Watching ${formatList(failureTopics)} until the next commit, or for up to ${this.#options.timeoutMs / 1_000} s (--timeout)`,
+        `${formatList(watched)} may have committed before the handler ended. Watching ${formatList(failureTopics)} until the next commit, or for up to ${this.#options.timeoutMs / 1_000} s (--timeout)`,
       );
       return;
     }
@@ -163,21 +181,14 @@ export class OutcomeReporter {
   }
 
   /** Lists the reasons why the outcomes can be incomplete. */
-  #listLimits({
-    groups,
-    sampleCount,
-    joiningGroups,
-    completeness,
-    isSettled,
-  }: SendOutcomes): readonly string[] {
+  #listLimits(outcomes: SendOutcomes): readonly string[] {
+    const { groups, sampleCount, joiningGroups, completeness, isSettled, failureTopics = [] } = outcomes;
     const { timeoutMs, signal } = this.#options;
     const notes = joiningGroups.map((groupId) => `${groupId} is rebalancing, and may read this topic`);
     if (groups.length > 0) {
       const all = formatMessageCount(this.#sent.count);
       if (sampleCount === 0)
-        notes.push(
-          `followed ${all} by committed offsets. Retries and dead letters need an Eddy cluster, and Describe permission on it`,
-        );
+        notes.push(`followed ${all} by committed offsets. Retries and dead letters need an Eddy cluster`);
       else if (sampleCount < this.#sent.count)
         notes.push(`followed ${all} by their offsets and dead letters, and ${sampleCount} of them in detail`);
       if (completeness === 'filtered')
@@ -187,6 +198,11 @@ export class OutcomeReporter {
           'a new failure can be missing, because a message has the headers of an earlier one. Add --reset-retries',
         );
     }
+    const early = listEarlyCommits(outcomes);
+    if (early.length > 0 && failureTopics.length === 0)
+      notes.push(
+        `${formatList(early)} may have committed before the handler ended. To wait for a later failure, create the dead-letter topic first`,
+      );
     if (!isSettled && !signal.aborted)
       notes.push(`no final outcome within ${timeoutMs / 1_000} s. To wait longer, use --timeout`);
     return notes;

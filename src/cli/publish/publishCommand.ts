@@ -124,7 +124,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     const interrupt = new AbortController();
     const waiting = { ...waitOptions, topic, cluster: values, signal: interrupt.signal };
     const reporter = values.wait
-      ? new (await import('./outcomeReporter.ts')).OutcomeReporter(service, waiting)
+      ? await (await import('./outcomeReporter.ts')).OutcomeReporter.start(service, waiting)
       : undefined;
     const pipeline = new PublishPipeline({
       service,

@@ -8,7 +8,7 @@ import type { StoredRecord } from '../../formats/messages/message.ts';
 import { ExpiringCache } from '../auth/expiringCache.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { inBackground } from '../connection/inBackground.ts';
-import { KafkaError, localError } from '../errors.ts';
+import { localError } from '../errors.ts';
 import type { GroupDetail, PartitionOffset } from '../model.ts';
 import { queryEddy } from '../queryEddy.ts';
 import type { RecordWithHistory } from './historyJson.ts';
@@ -91,12 +91,7 @@ export class HistoryReader {
    */
   async readFailures(): Promise<FailureOverview> {
     const requestedAt = Date.now();
-    const response = await queryEddy(this.#service, { type: 'readFailures' }, 'failures').catch(
-      (error: unknown) => {
-        // A cluster of 0.15.0 or earlier rejects the request.
-        if (!(error instanceof KafkaError) || error.name !== 'INVALID_REQUEST') throw error;
-      },
-    );
+    const response = await queryEddy(this.#service, { type: 'readFailures' }, 'failures');
     if (response === undefined) return { topics: [], earlyCommitters: [] };
     const { overview, now } = response;
     const receivedAt = Date.now();

@@ -13,7 +13,7 @@ import { asBuffer, decodeUtf8 } from '../../formats/messages/bytes.ts';
 import { isErrorHeader } from '../../formats/messages/deadLetters/deadLetter.ts';
 import type { DecodedPayload } from '../../formats/messages/decoded.ts';
 import type { ReceivedRecord } from '../../formats/messages/message.ts';
-import { isDeadLetterName, isRetryName } from '../../formats/naming/derivedTopics.ts';
+import { isFailureName } from '../../formats/naming/derivedTopics.ts';
 import { withoutNamespace } from '../../formats/schema/avro/types.ts';
 import { parseJson, printJson } from '../../formats/schema/exactJson.ts';
 import type { SchemaOrigin } from '../../formats/schema/origin.ts';
@@ -237,7 +237,7 @@ export class SchemaDecoder {
  * registry. Dead letters and retries have such IDs by design.
  */
 function mayBeCopied({ topic, headers }: RecordData, { subjects }: KnownSchema): boolean {
-  if (subjects === undefined || isDeadLetterName(topic) || isRetryName(topic)) return false;
+  if (subjects === undefined || isFailureName(topic)) return false;
   if (headers.some(({ key }) => isErrorHeader(key))) return false;
   return subjects.every((subject) => {
     const owner = topicForSubject(subject.slice(contextPrefix(subject).length));

@@ -42,6 +42,10 @@ export function isRetryName(name: string): boolean {
   return match !== null && match[1] === undefined;
 }
 
+export function isFailureName(name: string): boolean {
+  return isDeadLetterName(name) || isRetryName(name);
+}
+
 /** Spring appends the same suffix to a retry or dead-letter topic and to the group that reads it. */
 export function removeFailureSuffix(name: string): string {
   return name.replace(failureSuffix, '');

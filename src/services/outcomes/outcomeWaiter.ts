@@ -40,6 +40,8 @@ interface WaitOptions {
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
   onUpdate?(outcomes: SendOutcomes): void;
+  /** Returns the failure topics that the first dead letter can create. It is called at most once. */
+  listPlannedTopics?(): Promise<readonly string[]>;
 }
 
 const sendId = 'send';
@@ -81,7 +83,8 @@ export class OutcomeWaiter {
    * Returns the outcomes when they can no longer change, or else at the timeout or after a cancellation.
    * @throws {KafkaError} immediately if it is not retriable, or if the last poll has failed
    */
-  async wait(sent: SentOffsets, { timeoutMs, signal, onUpdate }: WaitOptions): Promise<SendOutcomes> {
+  async wait(sent: SentOffsets, options: WaitOptions): Promise<SendOutcomes> {
+    const { timeoutMs, signal, onUpdate, listPlannedTopics } = options;
     const messages = {
       topic: this.#topic,
       partitions: sent.ranges,
@@ -91,6 +94,7 @@ export class OutcomeWaiter {
     const isEddy = (await this.#service.eddy()) !== undefined;
     this.#tracker.add(sendId, messages);
     let result: SendOutcomes | KafkaError = localError('UNKNOWN', 'The groups were not read.');
+    let plannedTopics: readonly string[] | undefined;
     const isDone = async (): Promise<boolean> => {
       const previous = result instanceof KafkaError ? undefined : result;
       const wasSettled = previous?.isSettled === true && listWatchedGroups(previous).length === 0;
@@ -99,6 +103,10 @@ export class OutcomeWaiter {
         throw error;
       });
       if (result instanceof KafkaError) return false;
+      if (listEarlyCommits(result).length > 0 && !result.failureTopics?.length) {
+        plannedTopics ??= await listPlannedTopics?.();
+        result = { ...result, failureTopics: plannedTopics ?? [] };
+      }
       onUpdate?.(result);
       if (listWatchedGroups(result).length > 0) return false;
       // A consumer that does not wait for its producer can commit just before its dead letter arrives.
@@ -174,10 +182,15 @@ export function isCleanlyCommitted({ groups, deadLetter, missingGroups, isSettle
   return groups.length > 0 && groups.every(({ state }) => state === 'committed');
 }
 
+/** Returns the groups of a clean outcome whose handler may still be running. */
+export function listEarlyCommits(outcomes: SendOutcomes): readonly string[] {
+  if (!isCleanlyCommitted(outcomes)) return [];
+  return outcomes.groups.filter(({ mayBeHandling }) => mayBeHandling).map(({ groupId }) => groupId);
+}
+
 /** Returns the groups whose dead letter can still turn a clean outcome into a failure. */
 export function listWatchedGroups(outcomes: SendOutcomes): readonly string[] {
-  if (!isCleanlyCommitted(outcomes) || !outcomes.failureTopics?.length) return [];
-  return outcomes.groups.filter(({ mayBeHandling }) => mayBeHandling).map(({ groupId }) => groupId);
+  return outcomes.failureTopics?.length ? listEarlyCommits(outcomes) : [];
 }
 
 function hasSettled(progress: MessageProgress): boolean {

@@ -6,7 +6,7 @@
 import { pause } from '../../base/async/retry.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
-import { type KafkaError, toKafkaError } from '../../client/errors.ts';
+import { KafkaError, toKafkaError } from '../../client/errors.ts';
 import { readsTopic } from '../../client/groups/groupsOfTopic.ts';
 import type { HistoryReader } from '../../client/history/historyReader.ts';
 import { findCommittedOffset } from '../../client/history/inferHistories.ts';
@@ -228,13 +228,12 @@ export class SendTracker {
     try {
       const { history, maxExceptional } = this.#host;
       // In this order, a copy that becomes linked between the two requests is in at least one response.
-      const failures = await history.readFailures();
+      const failures = await history.readFailures().catch(toKafkaError);
       const samples = await sampleSends(history, messages, maxExceptional);
+      for (const [index, send] of sends.entries()) send.samples = samples[index] ?? send.samples;
+      if (failures instanceof KafkaError) return failures;
       this.#earlyCommitters = failures.earlyCommitters;
-      for (const [index, send] of sends.entries()) {
-        send.samples = samples[index] ?? send.samples;
-        applyFailures(send, failures);
-      }
+      for (const send of sends) applyFailures(send, failures);
       return undefined;
     } catch (error) {
       // The previous samples remain, because the offsets alone would hide a known retry.

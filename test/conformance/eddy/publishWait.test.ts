@@ -160,7 +160,7 @@ describe('publish --wait', () => {
     await sleep(2 * historyResolutionMs);
     await fail();
     const quiet = await publish(topic, 'two\n', '--timeout', '2s');
-    assert.match(quiet.stderr, /can commit before the handler ends/);
+    assert.match(quiet.stderr, /may have committed before the handler ended/);
     assert.equal(quiet.stdout.match(/committed it/g)?.length, 1);
     const awaitCommit = (offset: number) =>
       eventually('the commit', async () => {

@@ -1,6 +1,6 @@
 /** Tracks when applications publish. Results are the only sign of progress within an uncommitted batch. */
 import { BoundedMap } from '../../../base/collections/boundedMap.ts';
-import { isDeadLetterName, isRetryName } from '../../../formats/naming/derivedTopics.ts';
+import { isFailureName } from '../../../formats/naming/derivedTopics.ts';
 import type { MemberState } from '../clusterState.ts';
 import type { BatchSent, ObservedClient } from '../events.ts';
 import type { ConnectionIndex } from './connectionIndex.ts';
@@ -60,6 +60,6 @@ export class OutputIndex {
 
 /** More input and forwarded failures are not results. */
 function canBeOutput({ subscription, assignment }: MemberState, topic: string): boolean {
-  if (isRetryName(topic) || isDeadLetterName(topic)) return false;
+  if (isFailureName(topic)) return false;
   return !subscription.includes(topic) && !assignment.some((partition) => partition.topic === topic);
 }

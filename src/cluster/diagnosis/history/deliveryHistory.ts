@@ -50,8 +50,11 @@ const maxEarlyCommitters = 1_000;
 export class DeliveryHistory {
   readonly handovers = new Handovers();
   readonly outages = new CoordinatorOutages();
-  /** The groups whose handler is known to have ended only when they commit a later message. */
-  readonly earlyCommitters = new BoundedMap<string, true>(maxEarlyCommitters);
+  /**
+   * The groups whose handler is known to have ended only when they commit a later message. A copy without a
+   * known original makes a group only `suspected`, because any producer can have written it.
+   */
+  readonly earlyCommitters = new BoundedMap<string, 'known' | 'suspected'>(maxEarlyCommitters);
   readonly #topics = new Map<string, Map<number, RecordedPartition>>();
   readonly #rounds = new BoundedMap<string, SeekRound>(maxRounds);
   /** Once it is full, any owner can have lost a log. */
@@ -77,7 +80,7 @@ export class DeliveryHistory {
   wasProcessing(message: MessageOffset, getDelayMs: (at: number) => number): boolean {
     const recorders = this.find(message)?.recorders;
     const wasUncommitted = (groupId: string): boolean => {
-      const offset = this.earlyCommitters.has(groupId) ? message.offset + 1 : message.offset;
+      const offset = this.earlyCommitters.get(groupId) === 'known' ? message.offset + 1 : message.offset;
       const commit = findSpan(recorders?.get(groupId)?.log.commits ?? [], offset);
       return commit === undefined || getDelayMs(commit.at) >= -historyResolutionMs;
     };
@@ -100,8 +103,9 @@ export class DeliveryHistory {
     for (const { offset, ...partition } of messages)
       for (const [owner, { log }] of this.find(partition)?.recorders ?? []) {
         const receipt = findSpan(log.received, offset);
-        if (typeof owner === 'string' && receipt && getDelayMs(receipt.at) <= 0)
-          this.earlyCommitters.set(owner, true);
+        if (typeof owner !== 'string' || receipt === undefined || getDelayMs(receipt.at) > 0) continue;
+        if (original !== undefined) this.earlyCommitters.set(owner, 'known');
+        else if (!this.earlyCommitters.has(owner)) this.earlyCommitters.set(owner, 'suspected');
       }
   }
 
@@ -179,7 +183,7 @@ export class DeliveryHistory {
   #addCommitRequest(commit: CommitSent): void {
     this.handovers.addCommitRequest(commit);
     // By default, librdkafka stores an offset before the handler starts, and commits it on a timer.
-    if (commit.client.family === 'librdkafka') this.earlyCommitters.set(commit.groupId, true);
+    if (commit.client.family === 'librdkafka') this.earlyCommitters.set(commit.groupId, 'known');
     const recorders = this.find(commit)?.recorders;
     const recorder = recorders?.get(commit.groupId);
     if (recorders === undefined || recorder === undefined) return;

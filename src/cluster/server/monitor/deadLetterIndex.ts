@@ -8,7 +8,7 @@ import { partitionPoint } from '../../../base/collections/partitionPoint.ts';
 import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { codecs } from '../../../formats/compression/codecs.ts';
 import type { FailureOrigin } from '../../../formats/messages/deadLetters/readFailure.ts';
-import { isDeadLetterName, isRetryName } from '../../../formats/naming/derivedTopics.ts';
+import { isFailureName } from '../../../formats/naming/derivedTopics.ts';
 import { RecordError, readBaseOffset, readBaseTimestamp } from '../../../formats/protocol/recordBatch.ts';
 import { decodeRecords } from '../../../formats/protocol/records.ts';
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
@@ -337,10 +337,6 @@ export class DeadLetterIndex {
 function listUnmatched({ unmatched, letters: [oldest], completeFrom }: Scan): readonly MessagePosition[] {
   const followsGap = oldest !== undefined && completeFrom > 0 && completeFrom <= oldest.link.offset;
   return [unmatched ?? [], followsGap ? oldest.link : []].flat();
-}
-
-function isFailureName(topic: string): boolean {
-  return isDeadLetterName(topic) || isRetryName(topic);
 }
 
 function getWeight({ originals, link: { group = '', reason = '' } }: Letter): number {

@@ -2,10 +2,10 @@
 import { hasErrorHeaders } from '../../../formats/messages/deadLetters/deadLetter.ts';
 import { readFailureReason } from '../../../formats/messages/deadLetters/readFailure.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
-import { isDeadLetterName, isRetryName } from '../../../formats/naming/derivedTopics.ts';
+import { isFailureName } from '../../../formats/naming/derivedTopics.ts';
 
 export function showsFailure(record: StoredRecord): boolean {
   const { topic, headers } = record;
-  if (isDeadLetterName(topic) || isRetryName(topic)) return true;
+  if (isFailureName(topic)) return true;
   return hasErrorHeaders(record) || readFailureReason(headers) !== undefined;
 }

@@ -97,6 +97,7 @@ describe('HistoryReader', () => {
 
   it('reports a rejected query', async () => {
     await assert.rejects(rejectWith('INVALID_REQUEST').readHistories([toPosition(1)]), /INVALID_REQUEST/);
+    await assert.rejects(rejectWith('INVALID_REQUEST').readFailures(), /INVALID_REQUEST/);
   });
 
   const failure = { name: 'NOT_COORDINATOR', message: '', retriable: true };

@@ -108,6 +108,19 @@ describe('The note of a send', () => {
 describe('SendTracker', () => {
   beforeEach(createTracker);
 
+  it('shows the history of the messages even if the failure topics cannot be read', async () => {
+    const host = { l10n: englishFormatter, listCodeGroups: () => [], now: () => now };
+    tracker = new SendTracker({
+      ...host,
+      history: { ...history, readFailures: () => Promise.reject(new Error('rejected')) },
+      describeGroup: () => service.describeGroup(),
+    });
+    tracker.add('send', messages);
+    recordDelivery(retried);
+    assert.match((await tracker.update([service.group]))?.message ?? '', /rejected/);
+    assert.equal(tracker.progress[0]?.groups[0]?.state, 'retried');
+  });
+
   it('retains the time at which it first observed the commit', async () => {
     assert.deepEqual(await progressAt(10), ['waiting', 10, undefined, '']);
     service.committed = 3;

@@ -17,6 +17,18 @@ describe('DeliveryHistory.wasProcessing', () => {
     assert.deepEqual([5_500, 5_501].map(wasProcessing), [true, false]);
   });
 
+  it('lasts beyond the commit only after a late copy whose original is known', () => {
+    const scenario = new HistoryScenario();
+    scenario.start().fetch(0, 1).commit(1);
+    const { history } = scenario;
+    const getDelayMs = (at: number): number => at - scenario.cluster.now - 5_000;
+    const results = [undefined, message, undefined].map((original) => {
+      history.addCopy(message.topic, original, getDelayMs);
+      return [history.earlyCommitters.size, history.wasProcessing(message, getDelayMs)].join();
+    });
+    assert.deepEqual(results, ['1,false', '1,true', '1,true']);
+  });
+
   it('needs one group that has received the message', () => {
     const scenario = new HistoryScenario();
     scenario.start().fetch(0, 1);
