@@ -51,7 +51,7 @@ export class OutcomeReporter {
 
   /**
    * Call it before the send.
-   * @throws {KafkaError} if an Eddy cluster does not report its dead letters, so a failure would look like a commit
+   * @throws {KafkaError} if an Eddy cluster does not report its dead letters
    */
   static async start(service: ClusterService, options: ReporterOptions): Promise<OutcomeReporter> {
     const control = await service.eddy();
