@@ -1,6 +1,6 @@
 /** Completes the prompts of commands, and reads their effects in the workbench. */
 import type { Page } from 'playwright-core';
-import { runCommand } from './workbench.ts';
+import { repeatUntil, runCommand } from './workbench.ts';
 
 /** Clicks a button of the modal dialog, and returns the dialog's text. */
 export async function closeDialog(page: Page, button: string): Promise<string> {
@@ -48,8 +48,16 @@ export async function saveAs(page: Page, path: string): Promise<void> {
 
 /** Opens a file of the workspace with Go to File. */
 export async function openFile(page: Page, name: string): Promise<void> {
-  await runCommand(page, 'Go to File...');
-  await page.locator('.quick-input-widget input[placeholder^="Search files by name"]').fill(name);
-  await pickLabel(page, name);
+  const picker = page.locator('.quick-input-widget:visible');
+  const options = { timeout: 5_000 };
+  // A busy workbench can close the picker just after it has opened.
+  await repeatUntil(
+    page,
+    async () => {
+      await runCommand(page, 'Go to File...');
+      await picker.locator('input[placeholder^="Search files by name"]').fill(name, options);
+    },
+    () => picker.locator('.label-name').getByText(name, { exact: true }).click(options),
+  );
   await page.locator('.tab.active', { hasText: name }).waitFor();
 }

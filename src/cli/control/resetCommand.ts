@@ -41,9 +41,7 @@ export async function resetCommand(args: readonly string[]): Promise<number> {
     const removeMessages = () => control.request({ type: 'reset' }, 'done');
     const { bootstrapServers, security = {} } = profile;
     const target = { bootstrapServers, security, registryUrl: status.schemaRegistry?.url, log: printError };
-    const { keptTopics = [] } = await (file === undefined
-      ? removeMessages()
-      : resetCluster(file, target, removeMessages));
+    const { keptTopics = [] } = await resetCluster(file, target, removeMessages);
     if (keptTopics.length > 0) printError(describeKeptTopics(keptTopics));
     await writeStdout('reset\n');
     return 0;

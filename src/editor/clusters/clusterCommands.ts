@@ -2,6 +2,7 @@
 
 import * as vscode from 'vscode';
 import { getShownClusterName } from '../../client/clusterName.ts';
+import type { DataPlace } from '../../services/clusters/embedded/lifecycleHost.ts';
 import type { RemoteClusters } from '../../services/savedClusters/remoteClusters.ts';
 import type { CommandId } from '../../views/commands/table.ts';
 import { abortTransaction } from '../../views/dashboard/cluster/abortTransaction.ts';
@@ -132,10 +133,10 @@ async function copyBootstrapServers(
  * because clients may be connected. VS Code replaces an earlier notification that has the same text.
  */
 function watchRestartSettings(local: LocalCluster): vscode.Disposable {
-  const offerRestart = async (message: string): Promise<void> => {
+  const offerRestart = async (message: string, place?: DataPlace): Promise<void> => {
     const restart = vscode.l10n.t('Restart');
     if ((await showNotice('info', nameLocalCluster(message, local), restart)) === restart)
-      await withViewProgress(() => local.restartOnSamePorts());
+      await withViewProgress(() => local.restartOnSamePorts(place));
   };
   return vscode.workspace.onDidChangeConfiguration((change) => {
     if (local.status.kind !== 'running') return;
@@ -148,12 +149,11 @@ function watchRestartSettings(local: LocalCluster): vscode.Disposable {
           : vscode.l10n.t(
               'Restart the Kafka cluster to store its data. The current, temporary data is lost.',
             ),
+        readConfiguredPlace(),
       );
     } else if (hasChanged('schemaRegistry.port')) {
       void offerRestart(
-        vscode.l10n.t(
-          'The schema registry port takes effect when the Kafka cluster restarts. Its stored data is kept.',
-        ),
+        vscode.l10n.t('The schema registry port takes effect when the Kafka cluster restarts.'),
       );
     }
   });

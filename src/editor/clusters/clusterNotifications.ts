@@ -26,6 +26,15 @@ export async function notifyLifecycle(
           notice.name,
         ),
       );
+    case 'snapshotFailed':
+      log.warn(`could not move saved data to a snapshot: ${notice.reason}`);
+      return await showNotice(
+        'warning',
+        vscode.l10n.t(
+          'Eddy could not turn the other saved data into a snapshot, and kept it in {0}. For the reason, run Show Log.',
+          notice.directory,
+        ),
+      );
   }
 }
 

@@ -16,12 +16,9 @@ import { ClusterLifecycle, type LaunchOptions } from '../../services/clusters/em
 import type { ClusterStatus, PortConflict } from '../../services/clusters/embedded/clusterStatus.ts';
 import type { ClusterDataPaths } from '../../services/clusters/embedded/dataPaths.ts';
 import { EmbeddedCluster, type StartResult } from '../../services/clusters/embedded/embeddedCluster.ts';
-import type {
-  EmbeddedClusterControl,
-  HoldControl,
-} from '../../services/clusters/embedded/embeddedClusterControl.ts';
 import { type EmbeddedSecurity, noSecurity } from '../../services/clusters/embedded/embeddedSecurity.ts';
 import type {
+  DataPlace,
   LifecycleHost,
   PlanRequest,
   UnavailablePort,
@@ -115,7 +112,7 @@ export class LocalCluster implements vscode.Disposable {
   }
 
   /** The nodes and events of the embedded cluster. Undefined unless it runs in this window. */
-  get embedded(): (EmbeddedClusterControl & HoldControl) | undefined {
+  get embedded(): EmbeddedCluster['control'] {
     return this.#embedded.control;
   }
 
@@ -175,15 +172,15 @@ export class LocalCluster implements vscode.Disposable {
   }
 
   /** Restarts with the stored data and the current settings. */
-  async restart(): Promise<void> {
+  async restart(place = readConfiguredPlace()): Promise<void> {
     if (this.#lifecycle.state === 'temporary' && !(await confirmDiscard('restart', false))) return;
     if (this.status.kind === 'running') this.project.cancel();
-    await this.#runStart('restart');
+    await this.#runStart('restart', { place });
   }
 
-  /** Restarts with the data, and applies only the settings for security, persistence and the registry. */
-  async restartOnSamePorts(): Promise<void> {
-    if (this.status.kind === 'running') await this.#restartPrevious({});
+  /** Restarts with the data, and applies only the settings for security and the registry. */
+  async restartOnSamePorts(place: DataPlace = this.isPersistent ? 'disk' : 'none'): Promise<void> {
+    if (this.status.kind === 'running') await this.#restartPrevious({ place });
   }
 
   discardAndStop(): Promise<void> {
@@ -217,8 +214,8 @@ export class LocalCluster implements vscode.Disposable {
   async reset(): Promise<readonly string[]> {
     const { service, registry } = await this.#requireEmbedded();
     const target = { service, registry, log: (warning: string) => this.#log.warn(warning) };
-    const { resetCluster } = await import('../../services/clusters/embedded/resetCluster.ts');
-    return await resetCluster(this.project.file, target, () => this.#embedded.resetMessages());
+    const { reseedCluster } = await import('../../services/project/seedCluster.ts');
+    return await reseedCluster(this.project.file, target, () => this.#embedded.resetMessages());
   }
 
   async saveSnapshot(path: string): Promise<void> {

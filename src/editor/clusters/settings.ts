@@ -28,8 +28,7 @@ export function readConfiguredPlace(): DataPlace {
 }
 
 export function hasSelectedDisk(): boolean {
-  const values = vscode.workspace.getConfiguration(clusterSection).inspect('persistence');
-  return (values?.workspaceValue ?? values?.globalValue) === 'workspace';
+  return readExplicit(vscode.workspace.getConfiguration(clusterSection), 'persistence') === 'workspace';
 }
 
 /** Returns whether the cluster starts automatically. Always false in an untrusted workspace. */

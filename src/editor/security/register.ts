@@ -72,9 +72,7 @@ function createRestartPrompt(local: LocalCluster, keys: KeyStore): () => Promise
     const newSecurity = await readSecurity(keys).catch(() => undefined);
     if (isDeepStrictEqual(newSecurity?.listener, local.security.listener)) return;
     const restart = vscode.l10n.t('Restart');
-    const message = vscode.l10n.t(
-      'The security settings take effect when the Kafka cluster restarts. Its stored data is kept.',
-    );
+    const message = vscode.l10n.t('The security settings take effect when the Kafka cluster restarts.');
     const choice = await showNotice('info', nameLocalCluster(message, local), restart);
     if (choice !== restart) return;
     await local.restartOnSamePorts();

@@ -115,9 +115,7 @@ async function reset(
     );
   const removeMessages = () => control.request({ type: 'reset' }, 'done');
   const file = await clusters.loadFile(owner?.clusterFile ?? cluster.address.clusterFile);
-  const { keptTopics = [] } = await (file === undefined
-    ? removeMessages()
-    : resetCluster(file, { ...cluster.address, log }, removeMessages));
+  const { keptTopics = [] } = await resetCluster(file, { ...cluster.address, log }, removeMessages);
   return keptTopics;
 }
 

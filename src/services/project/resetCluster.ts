@@ -11,7 +11,7 @@ import { reseedCluster } from './seedCluster.ts';
  * @throws {SeedError}
  */
 export async function resetCluster<Result>(
-  file: LoadedClusterFile,
+  file: LoadedClusterFile | undefined,
   {
     bootstrapServers,
     security,

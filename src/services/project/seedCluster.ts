@@ -17,7 +17,7 @@ export interface SeedTarget extends TargetCluster {
   readonly signal?: AbortSignal | undefined;
 }
 
-export interface ReseedTarget extends SeedTarget {
+interface ReseedTarget extends SeedTarget {
   /** Receives each warning, with its file and line. */
   log(warning: string): void;
 }
@@ -47,12 +47,12 @@ export async function seedCluster(file: LoadedClusterFile, target: SeedTarget): 
  * @throws {SeedError}
  */
 export async function reseedCluster<Result>(
-  file: LoadedClusterFile,
+  file: LoadedClusterFile | undefined,
   target: ReseedTarget,
   removeMessages: () => Promise<Result>,
 ): Promise<Result> {
   const run = { ...target, assumesEmptyTopics: true };
-  const inputs = await dryRunSeeds(file, run);
+  const inputs = file === undefined ? [] : await dryRunSeeds(file, run);
   const result = await removeMessages();
   for (const input of inputs) {
     for (const warning of await runSeed(input, run)) target.log(warning);

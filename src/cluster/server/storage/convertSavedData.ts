@@ -121,6 +121,6 @@ function rejectStrays(nodes: ReadonlyMap<number, StoredFiles>): void {
     const stray = [...files.keys()].map(dirname).find((name) => strayPattern.test(name));
     if (stray === undefined) continue;
     const path = join(nodeDirectoryName(nodeId), stray);
-    throw new RecoveryError(`The directory ${path} belongs to no known topic. Move or delete it first.`);
+    throw new RecoveryError(`The directory ${path} belongs to no known topic.`);
   }
 }

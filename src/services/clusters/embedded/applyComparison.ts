@@ -11,7 +11,7 @@ export interface RestartableCluster extends ComparedCluster {
     markApplied(file: LoadedClusterFile | undefined): Promise<void>;
   };
   readonly isPersistent: boolean;
-  restart(): Promise<void>;
+  restart(place: 'disk'): Promise<void>;
   restartOnSamePorts(): Promise<void>;
   discardAndRestart(): Promise<void>;
 }
@@ -39,7 +39,8 @@ export async function applyComparison(
     const { connection: previousConnection } = local;
     await local.project.startWith(file, () => {
       if (discardsData(local, restart)) return local.discardAndRestart();
-      return restart === 'ports' ? local.restart() : local.restartOnSamePorts();
+      // A pending switch to a temporary cluster is not among the confirmed changes.
+      return restart === 'ports' ? local.restart('disk') : local.restartOnSamePorts();
     });
     // The user has cancelled the restart.
     if (local.connection === previousConnection) return false;

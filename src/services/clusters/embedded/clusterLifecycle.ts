@@ -5,7 +5,7 @@ import { errorMessage } from '../../../base/errors.ts';
 import type { ServerOptions } from '../../../cluster/server/control.ts';
 import { type ClusterDataPaths, listDataDirectories } from './dataPaths.ts';
 import type { ClusterFailure, EmbeddedCluster, StartResult } from './embeddedCluster.ts';
-import { isLockedByOtherProcess, requestHandOver } from './handOver.ts';
+import { requestHandOver } from './handOver.ts';
 import type { DataPlace, LifecycleHost, PlanRequest } from './lifecycleHost.ts';
 import {
   type LifecycleCommand,
@@ -16,6 +16,7 @@ import {
 import type { RunTracker } from './runTracker.ts';
 import { type SavedData, SavedDataStore } from './savedDataStore.ts';
 import { withFallbackPorts } from './serverOptions.ts';
+import { isStoredDataInUse } from './storedData.ts';
 
 export interface LaunchOptions {
   /** The options of the run to continue, with the same brokers and ports. */
@@ -173,17 +174,16 @@ export class ClusterLifecycle {
     }
     if (this.#store.hasMemoryFile) {
       await this.#requireUnlocked(signal);
-      const onSnapshot = (name: string): void => this.#host.notify({ kind: 'snapshotAdded', name });
-      await this.#store.convertMemoryFile({ prefersDisk: this.#host.hasSelectedDisk(), onSnapshot, signal });
+      const notify = this.#host.notify.bind(this.#host);
+      await this.#store.convertMemoryFile({ prefersDisk: this.#host.hasSelectedDisk(), notify, signal });
     }
     await this.#start({ place, previous }, launch);
   }
 
   /** Another window may have started the cluster during a prompt. */
   async #requireUnlocked(signal: AbortSignal): Promise<void> {
-    for (const directory of listDataDirectories(this.#paths))
-      if (await isLockedByOtherProcess(directory))
-        throw new Error('Another window or process is using the saved data.');
+    if (await isStoredDataInUse(this.#paths))
+      throw new Error('Another window or process is using the saved data.');
     signal.throwIfAborted();
   }
 

@@ -15,7 +15,8 @@ export interface PlanRequest {
 
 export type LifecycleNotice =
   | { readonly kind: 'startFailed' | 'crashed'; readonly reason: string; readonly isStorageError?: boolean }
-  | { readonly kind: 'snapshotAdded'; readonly name: string };
+  | { readonly kind: 'snapshotAdded'; readonly name: string }
+  | { readonly kind: 'snapshotFailed'; readonly directory: string; readonly reason: string };
 
 export type UnavailablePort = Extract<StartResult, { readonly kind: 'portUnavailable' }>;
 

@@ -4,9 +4,9 @@
  */
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { errorCode } from '../../../base/errors.ts';
+import { errorCode, errorMessage } from '../../../base/errors.ts';
 import { makeDirectory } from '../../../base/files/makeDirectory.ts';
-import { readdir, rename, rm } from '../../../base/files/retryingFs.ts';
+import { readdir, rename, rm, writeFile } from '../../../base/files/retryingFs.ts';
 import { displacedPath, listMemoryFiles } from '../../../base/storedData/memoryFilePaths.ts';
 import { readSaveSummary, type SaveSummary, writeSaveSummary } from '../../../base/storedData/saveSummary.ts';
 import type { DataConversion } from '../../../cluster/server/control.ts';
@@ -18,6 +18,7 @@ import {
   listDataDirectories,
   toSnapshotPath,
 } from './dataPaths.ts';
+import type { LifecycleNotice } from './lifecycleHost.ts';
 
 export interface SavedData {
   /** Undefined after a crash, and for the data of version 0.4 and earlier. */
@@ -28,7 +29,7 @@ interface ConversionOptions {
   /** Decides which data the cluster continues with if both places have some. The other becomes a snapshot. */
   readonly prefersDisk: boolean;
   readonly signal: AbortSignal;
-  onSnapshot(name: string): void;
+  notify(notice: LifecycleNotice): void;
 }
 
 /** A broker's directory, or a restore that is committed but not yet completed. */
@@ -59,26 +60,25 @@ export class SavedDataStore {
   }
 
   /** @throws {Error} if the memory file remains. The cluster must not start until it is gone. */
-  async convertMemoryFile({ prefersDisk, signal, onSnapshot }: ConversionOptions): Promise<void> {
-    const { memoryFile, dataDirectory: directory } = this.#paths;
-    const hasDiskData = await this.#hasDiskData();
-    if (hasDiskData && prefersDisk) {
+  async convertMemoryFile(options: ConversionOptions): Promise<void> {
+    const { memoryFile, dataDirectory } = this.#paths;
+    const hasOtherData = (await this.#hasDiskData()) && !existsSync(copyMarkerPath(memoryFile));
+    // Another window has converted the file in the meantime, so the directory has the only current data.
+    if (!this.hasMemoryFile) return;
+    if (hasOtherData && options.prefersDisk) {
       // After an interrupted save, either of two files can be the valid one.
       for (const file of listMemoryFiles(memoryFile).toReversed().filter(existsSync))
-        onSnapshot(await this.#addSnapshot('memory', (path) => rename(file, path)));
+        await this.#addSnapshot('memory', (path) => rename(file, path), options);
     } else {
-      if (hasDiskData) {
-        onSnapshot(await this.#addSnapshot('disk', (file) => this.#convert({ to: 'file', file, directory })));
-        // Another window has converted the file in the meantime, so the directory has the only current data.
-        if (!this.hasMemoryFile) return;
-        await deleteDirectory(directory);
-      }
-      signal.throwIfAborted();
+      const previousDirectory = `${dataDirectory}.previous`;
+      if (hasOtherData) await rename(dataDirectory, previousDirectory);
+      if (existsSync(previousDirectory)) await this.#moveToSnapshot(previousDirectory, options);
+      options.signal.throwIfAborted();
       await this.#copyToDisk();
     }
     const displaced = displacedPath(memoryFile);
     if (existsSync(displaced))
-      onSnapshot(await this.#addSnapshot('complete', (path) => rename(displaced, path)));
+      await this.#addSnapshot('complete', (path) => rename(displaced, path), options);
     await deleteDirectory(dirname(memoryFile));
   }
 
@@ -86,8 +86,20 @@ export class SavedDataStore {
     for (const directory of listDataDirectories(this.#paths)) await deleteDirectory(directory);
   }
 
+  /** A failure leaves the directory in place. It must not prevent the start, which uses other data. */
+  async #moveToSnapshot(directory: string, options: ConversionOptions): Promise<void> {
+    try {
+      await this.#addSnapshot('disk', (file) => this.#convert({ to: 'file', file, directory }), options);
+    } catch (error) {
+      options.signal.throwIfAborted();
+      return options.notify({ kind: 'snapshotFailed', directory, reason: errorMessage(error) });
+    }
+    await deleteDirectory(directory);
+  }
+
   async #copyToDisk(): Promise<void> {
     const { memoryFile: file, dataDirectory: directory } = this.#paths;
+    await writeFile(copyMarkerPath(file), '');
     // This comes first, because data without its applied file would be seeded again.
     const applied = await readAppliedFile(dirname(file));
     if (applied !== undefined) await writeAppliedFile(directory, applied);
@@ -107,15 +119,24 @@ export class SavedDataStore {
   }
 
   /** The limits of snapshots do not apply, because the data only changes its folder. */
-  async #addSnapshot(prefix: string, write: (path: string) => Promise<unknown>): Promise<string> {
+  async #addSnapshot(
+    prefix: string,
+    write: (path: string) => Promise<unknown>,
+    { notify }: ConversionOptions,
+  ): Promise<void> {
     const { snapshotDirectory } = this.#paths;
     await makeDirectory(snapshotDirectory);
     let number = 1;
     while (existsSync(toSnapshotPath(snapshotDirectory, `${prefix}-${number}`))) number++;
     const name = `${prefix}-${number}`;
     await write(toSnapshotPath(snapshotDirectory, name));
-    return name;
+    notify({ kind: 'snapshotAdded', name });
   }
+}
+
+/** While this file exists, the data directory contains at most a copy of the memory file. */
+function copyMarkerPath(memoryFile: string): string {
+  return `${memoryFile}.converting`;
 }
 
 /** Renames the directory first, so that an interruption leaves no partial cluster. */

@@ -1,6 +1,5 @@
-/** Inspects the stored data of a workspace's cluster before a deletion. It changes nothing. */
+/** Inspects the stored data of a workspace's cluster. It changes nothing. */
 import { existsSync } from 'node:fs';
-import { dirname } from 'node:path';
 import { type ClusterDataPaths, listDataDirectories } from './dataPaths.ts';
 import { isLockedByOtherProcess } from './handOver.ts';
 
@@ -9,6 +8,6 @@ export function hasStoredData(paths: ClusterDataPaths): boolean {
 }
 
 /** Returns true if a cluster may be using the data. All windows without a folder share one data directory. */
-export async function isStoredDataInUse({ dataDirectory, memoryFile }: ClusterDataPaths): Promise<boolean> {
-  return (await isLockedByOtherProcess(dataDirectory)) || (await isLockedByOtherProcess(dirname(memoryFile)));
+export async function isStoredDataInUse(paths: ClusterDataPaths): Promise<boolean> {
+  return (await Promise.all(listDataDirectories(paths).map(isLockedByOtherProcess))).includes(true);
 }

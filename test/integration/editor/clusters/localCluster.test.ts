@@ -206,6 +206,27 @@ describe('LocalCluster', () => {
     });
   }
 
+  for (const key of ['port', 'configs'] as const) {
+    it(`keeps its data when it applies "${key}" while a switch to "none" is pending`, async () => {
+      selectProject('shop', { port });
+      user.settings = { ...user.settings, 'eddy.cluster.port': undefined };
+      const local = openTrackedWindow('shop');
+      await local.start();
+      await new RawClient(port).createTopic('orders', {});
+      user.settings = { ...user.settings, 'eddy.cluster.persistence': 'none' };
+      const changes = { port: port + 1, configs: { 'message.max.bytes': 500_000 } };
+      const content = { port, [key]: changes[key] };
+      selectProject('shop', content);
+      const { connection } = local;
+      user.selects = 'Apply';
+      await applyPendingChanges(local, stub);
+      assert.notEqual(local.connection, connection);
+      assert.deepEqual(await new RawClient(content.port).topics(), ['orders']);
+      await local.restart();
+      assert.equal(local.isPersistent, false);
+    });
+  }
+
   it('stores the data if the settings still have the removed value "memory"', async () => {
     user.settings = { ...user.settings, 'eddy.cluster.persistence': 'memory' };
     const local = openWindow();

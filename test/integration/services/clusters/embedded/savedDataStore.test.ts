@@ -1,6 +1,14 @@
 /** Tests the first start with the data that version 0.15 or earlier has saved from memory. */
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { displacedPath, temporaryPath } from '../../../../../src/base/storedData/memoryFilePaths.ts';
 import { writeSaveSummary } from '../../../../../src/base/storedData/saveSummary.ts';
@@ -102,11 +110,30 @@ describe('the save of an earlier version', () => {
     await assertConverted();
   });
 
+  for (const [name, path] of [
+    ['rename', /memory$/],
+    ['rename', /cluster$/],
+    ['writeFile', /\.seeded$/],
+  ] as const) {
+    it(`adds only one snapshot although several starts fail at ${name} of ${path}`, async () => {
+      await addDiskData();
+      const endFailures = fileSystem.fail(name, path, 'EIO');
+      await window.run('start');
+      await window.run('start');
+      assert.equal(window.isRunning, false);
+      endFailures();
+      await window.run('start');
+      await assertConverted();
+      assert.deepEqual(readdirSync(window.paths.snapshotDirectory), ['snapshot-disk-1.bin']);
+      await assertSnapshot('disk-1', 'disk');
+    });
+  }
+
   for (const progress of [0.1, 0.3, 0.5, 0.7, 0.9]) {
     it(`survives a kill after ${progress} of the first start`, async () => {
       await faults.killDuring(progress, () => window.run('start'));
       await window.open();
-      await window.run('start');
+      assert.deepEqual(await window.run('start'), []);
       await assertConverted();
     });
   }
@@ -132,17 +159,27 @@ describe('the save of an earlier version', () => {
       });
     }
 
-    const options = { prefersDisk: false, signal: new AbortController().signal, onSnapshot: () => {} };
+    const options = { prefersDisk: false, signal: new AbortController().signal, notify: () => {} };
 
     it('is not reported as damaged', async () => {
       await assert.rejects(createDelayedStore().convertMemoryFile(options), /^StorageError: Another window/);
     });
 
     it('keeps the converted data', async () => {
-      await convertSavedData({ to: 'directory', file, directory: window.paths.dataDirectory }, () => {});
+      const endFailures = fileSystem.fail('rename', /memory$/, 'EIO');
+      await window.run('start');
+      endFailures();
       await Promise.allSettled([createDelayedStore().convertMemoryFile(options)]);
       await window.run('start');
       assert.ok((await window.client.topics()).includes('orders'));
+    });
+
+    it('changes nothing after the other window has finished', async () => {
+      await window.run('start');
+      await window.run('stop');
+      await createDelayedStore().convertMemoryFile(options);
+      await window.run('start');
+      await assertConverted();
     });
   });
 
@@ -151,6 +188,24 @@ describe('the save of an earlier version', () => {
     assert.deepEqual(await window.run('start'), ['snapshotAdded disk-1']);
     await assertConverted();
     await assertSnapshot('disk-1', 'disk');
+  });
+
+  it('is opened instead of damaged data on disk, which stays in another folder', async () => {
+    await addDiskData();
+    const { dataDirectory } = window.paths;
+    renameSync(join(dataDirectory, 'node-1'), join(dataDirectory, 'node-2'));
+    assert.deepEqual(await window.run('start'), [`snapshotFailed ${dataDirectory}.previous`]);
+    await assertConverted();
+    assert.ok(existsSync(join(`${dataDirectory}.previous`, 'node-2', 'orders-0')));
+  });
+
+  it('turns the data on disk into a snapshot after an interruption', async () => {
+    await addDiskData();
+    const { dataDirectory } = window.paths;
+    renameSync(dataDirectory, `${dataDirectory}.previous`);
+    assert.deepEqual(await window.run('start'), ['snapshotAdded disk-1']);
+    await assertSnapshot('disk-1', 'disk');
+    assert.equal(existsSync(`${dataDirectory}.previous`), false);
   });
 
   it('becomes a snapshot if the user has selected the disk, and the disk has data', async () => {

@@ -130,6 +130,7 @@ export class TestWindow {
 /** Omits the path at the end of a reason. */
 function formatNotice(notice: LifecycleNotice): string {
   if (notice.kind === 'snapshotAdded') return `snapshotAdded ${notice.name}`;
+  if (notice.kind === 'snapshotFailed') return `snapshotFailed ${notice.directory}`;
   const text = `${notice.kind} ${notice.reason.replace(/ \(.*\)$/, '')}`;
   return notice.isStorageError ? `${text} [temporary]` : text;
 }
