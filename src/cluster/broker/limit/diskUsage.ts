@@ -1,4 +1,5 @@
 /** Measures the messages in a cluster's files and the free space, and derives the room on the disk. */
+import { sum } from '../../../base/collections/sum.ts';
 import type { StoredPartition } from './storedTopics.ts';
 
 export interface DiskLimit {
@@ -23,6 +24,8 @@ export class DiskUsage {
   readonly #limit: DiskLimit;
   readonly #nodeCount: number;
   readonly #listPartitions: () => readonly StoredPartition[];
+  /** The files that followers have yet to copy. Nothing can reject these writes. */
+  #uncopiedBytes = 0;
   #nextMeasurementMs = Number.NEGATIVE_INFINITY;
 
   constructor(limit: DiskLimit, nodeCount: number, listPartitions: () => readonly StoredPartition[]) {
@@ -39,7 +42,8 @@ export class DiskUsage {
   get roomBytes(): number {
     // Each new byte lowers the free space, and also raises the size of the files.
     const spareBytes = Math.max(this.freeBytes - minFreeDiskBytes, (this.freeBytes - this.fileBytes) / 2);
-    return Math.min(this.limitBytes - this.messageBytes, Math.floor(spareBytes / this.#nodeCount));
+    const freeRoomBytes = Math.floor((spareBytes - this.#uncopiedBytes) / this.#nodeCount);
+    return Math.min(this.limitBytes - this.messageBytes, freeRoomBytes);
   }
 
   /** Counts an append until the next measurement. */
@@ -58,9 +62,13 @@ export class DiskUsage {
     this.freeBytes = this.#limit.readFreeBytes() ?? Number.POSITIVE_INFINITY;
     this.messageBytes = 0;
     this.fileBytes = 0;
-    for (const { log, replicaLogs } of this.#listPartitions()) {
+    this.#uncopiedBytes = 0;
+    for (const { leader, log, replicaLogs } of this.#listPartitions()) {
+      const copiedBytes = sum(replicaLogs.map(({ fileBytes }) => fileBytes));
+      const replicaCount = leader?.replicas.length ?? replicaLogs.length;
       this.messageBytes += log.fileBytes;
-      for (const { fileBytes } of replicaLogs) this.fileBytes += fileBytes;
+      this.fileBytes += copiedBytes;
+      this.#uncopiedBytes += Math.max(0, log.fileBytes * replicaCount - copiedBytes);
     }
   }
 }

@@ -1,13 +1,15 @@
 /** Loads a snapshot for a temporary cluster. The segments that exceed its memory limit go to files. */
 import { setImmediate } from 'node:timers/promises';
+import { sum } from '../../../base/collections/sum.ts';
 import { describeFullCause } from '../../../base/kafka/limitStatus.ts';
 import { englishLocalizer } from '../../../base/localizer.ts';
 import { fileSize, type StoredFile, type StoredFiles } from '../../broker/storage/storage.ts';
+import { requireRoomForCopy } from './diskSpace.ts';
 import type { MemoryFileContents } from './memoryFile.ts';
 import { createOverflowWriter, type LimitBytes } from './overflowWriter.ts';
 import { type InitialDisks, type LogFunction, recoverMemoryFileInSteps } from './recoverMemoryFile.ts';
 
-/** @throws {Error} if the files cannot be written; none of them remains then */
+/** @throws {Error} if the files do not fit or cannot be written; none of them remains then */
 export async function loadSnapshot(
   { nodes, missing }: MemoryFileContents,
   nodeIds: readonly number[],
@@ -16,6 +18,10 @@ export async function loadSnapshot(
 ): Promise<InitialDisks> {
   const writer = createOverflowWriter(limits);
   const loaded = loadFiles(nodes, writer === undefined ? Number.POSITIVE_INFINITY : limits.memoryLimitBytes);
+  const allFiles = [...loaded.values()].flatMap((files) => [...files.values()]);
+  const copiedBytes = sum(allFiles.map(({ onDisk }) => onDisk?.sizeBytes));
+  if (writer !== undefined && copiedBytes > 0)
+    requireRoomForCopy(writer.folder.findExistingPath(), copiedBytes);
   try {
     const steps = recoverMemoryFileInSteps({ nodes: loaded, missing }, nodeIds, log, writer);
     for (let step = steps.next(); ; step = steps.next()) {

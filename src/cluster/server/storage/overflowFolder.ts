@@ -34,8 +34,13 @@ export class OverflowFolder {
     createFolders(this.path);
   }
 
+  /** Returns the folder, or its nearest ancestor before the first write. */
+  findExistingPath(): string {
+    return listAncestors(this.path).find((folder) => existsSync(folder)) ?? this.path;
+  }
+
   readFreeBytes(): number {
-    return readFreeBytes(listAncestors(this.path).find((folder) => existsSync(folder)) ?? this.path);
+    return readFreeBytes(this.findExistingPath());
   }
 
   async remove(): Promise<void> {

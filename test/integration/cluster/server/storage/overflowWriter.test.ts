@@ -19,6 +19,7 @@ import { writeSnapshot } from '../../../../../src/cluster/server/storage/snapsho
 import { NumberedTopic } from '../../../../bench/numberedTopic.ts';
 import { eventually } from '../../../../conformance/support.ts';
 import { temporaryDirectory } from '../../../../unit/cluster/server/storage/temporaryDirectory.ts';
+import { useFileSystemDoubles } from '../../../../unit/fileSystemDoubles.ts';
 
 const mebibyte = 2 ** 20;
 const limitBytes = 16 * mebibyte;
@@ -41,6 +42,7 @@ describe('the files of a temporary cluster', () => {
     if (previousCacheFolder === undefined) delete process.env.EDDY_CACHE_DIR;
     else process.env.EDDY_CACHE_DIR = previousCacheFolder;
   });
+  const fileSystem = useFileSystemDoubles();
   const directory = temporaryDirectory();
   beforeEach(() => {
     process.env.EDDY_CACHE_DIR = join(directory(), 'cache');
@@ -244,6 +246,18 @@ describe('the files of a temporary cluster', () => {
       await topic.readAll();
       await restored.close();
       assert.deepEqual(readdirSync(parent()), []);
+    });
+
+    it('are not written if the disk lacks the space for all replicas', async () => {
+      const { server } = await startFilled(3 * limitBytes);
+      writeSnapshot(path(), server.exportData());
+      const names = readdirSync(parent());
+      fileSystem.intercept('statfs', () => ({ bsize: 1, bavail: 4 * limitBytes }));
+      await assert.rejects(
+        prepareRestore(path(), server, defaults, assert.fail),
+        /is unchanged\. The disk has 64 MiB free, but \d+ MiB are needed/,
+      );
+      assert.deepEqual(readdirSync(parent()), names);
     });
 
     it('leave the cluster unchanged if they cannot be written', async () => {

@@ -172,6 +172,17 @@ describe('the free space of a cluster', () => {
     assert.equal(cluster.write('load', 0.1), undefined);
   });
 
+  it('reserves the space that a stopped broker needs to catch up', () => {
+    const cluster = start(8 * gibibyte);
+    cluster.test.cluster.killNode(3);
+    cluster.test.advance(3_000);
+    assert.equal(cluster.write('load', 3), undefined);
+    cluster.disk.freeBytes = cluster.log('load').fileBytes * 3;
+    cluster.test.advance(1_000);
+    assert.deepEqual(cluster.usage.full?.cause, { type: 'freeSpace' });
+    assert.equal(cluster.usage.lowFreeBytes, cluster.disk.freeBytes);
+  });
+
   it('reports the room above 2 GiB, divided among the replicas', () => {
     const cluster = start(8 * gibibyte);
     assert.equal(cluster.usage.lowFreeBytes, undefined);
