@@ -1,6 +1,8 @@
 /** Tests the conversion between the producer form and a PRODUCER block. */
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
+import { findFileProblems } from '../../../../src/formats/kafkaFile/findProblems.ts';
+import { parseKafkaFile } from '../../../../src/formats/kafkaFile/parse.ts';
 import {
   emptyText,
   type HeaderText,
@@ -100,6 +102,13 @@ describe('ProducerText', () => {
     const block = writeProducerText(text);
     assert.match(block, /\n-- @key: " \{\{string.uuid\}\} "\nheaders: a=1\n-- @header: \["b", "x,y"\]\n/);
     assert.match(block, /\n-- @value: ""\n###\n$/);
+    assert.deepEqual(readProducerText(block), text);
+  });
+
+  it('writes a block without problems if the last line of the value resembles a property', () => {
+    const text = { ...order, value: '[request]\nkey: 7' };
+    const block = writeProducerText(text);
+    assert.deepEqual(findFileProblems(parseKafkaFile(block), countingFunctions()), []);
     assert.deepEqual(readProducerText(block), text);
   });
 
