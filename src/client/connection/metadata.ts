@@ -4,7 +4,6 @@
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { retry } from '../../base/async/retry.ts';
-import { addTo } from '../../base/collections/multimap.ts';
 import { zeroUuid } from '../../formats/protocol/bytes.ts';
 import { metadataApi } from '../../formats/protocol/messages/metadata.ts';
 import type { Encodable } from '../../formats/protocol/schema.ts';
@@ -159,8 +158,7 @@ export function groupByBroker<Item>(
 export function groupByTopic<Item extends { readonly topic: string }>(
   items: Iterable<Item>,
 ): readonly { readonly topic: string; readonly items: readonly Item[] }[] {
-  const groups = new Map<string, Item[]>();
-  for (const item of items) addTo(groups, item.topic, item);
+  const groups = Map.groupBy(items, (item) => item.topic);
   return [...groups].map(([topic, grouped]) => ({ topic, items: grouped }));
 }
 

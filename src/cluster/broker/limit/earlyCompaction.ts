@@ -2,7 +2,6 @@
  * Requests the compaction of topics that would soon fill the cluster, regardless of their dirty ratio. It
  * closes their active segments, because a topic whose writes are rejected would never roll them.
  */
-import { addTo } from '../../../base/collections/multimap.ts';
 import { sumSizeBytes } from '../log/cleanableRange.ts';
 import type { Log } from '../log/log.ts';
 import type { Partition } from '../replica/partition.ts';
@@ -28,7 +27,8 @@ export function requestEarlyCompaction(
   limit: ClusterLimit,
   now: number,
 ): void {
-  const topics = [...groupByTopic(partitions)].map(([topicId, replicas]) => {
+  const nonEmpty = [...partitions].filter(({ log }) => log.sizeBytes > 0);
+  const topics = [...Map.groupBy(nonEmpty, ({ topic }) => topic.id)].map(([topicId, replicas]) => {
     return { topicId, replicas, sizeBytes: sumSizeBytes(replicas.map(({ log }) => log)) };
   });
   const negligibleBytes = Math.min(limit.capacityBytes * negligibleRatio, maxNegligibleBytes);
@@ -53,15 +53,6 @@ export function requestEarlyCompaction(
       for (const broker of limit.topics.runningBrokers) broker.replicas.cleaner?.wake();
     }
   }
-}
-
-/** Omits empty logs. */
-function groupByTopic(partitions: Iterable<Partition>): ReadonlyMap<string, readonly Partition[]> {
-  const topics = new Map<string, Partition[]>();
-  for (const partition of partitions) {
-    if (partition.log.sizeBytes > 0) addTo(topics, partition.topic.id, partition);
-  }
-  return topics;
 }
 
 /** Returns the size of the log's buffers that the other logs also retain. */

@@ -1,5 +1,4 @@
 /** Finds the largest topic of a full cluster, and the reason why it does not shrink. */
-import { addTo } from '../../../base/collections/multimap.ts';
 import type { LargestTopic, TopicObstacle } from '../../../base/kafka/limitStatus.ts';
 import { isInternalTopic } from '../internalTopics.ts';
 import { sumSizeBytes } from '../log/cleanableRange.ts';
@@ -7,9 +6,8 @@ import type { StoredPartition, StoredTopics } from './storedTopics.ts';
 
 /** Omits Kafka's internal topics, which the user cannot delete. */
 export function findLargestTopic(topics: StoredTopics): LargestTopic | undefined {
-  const partitionsByName = new Map<string, StoredPartition[]>();
-  for (const partition of topics.listPartitions())
-    if (!isInternalTopic(partition.topic)) addTo(partitionsByName, partition.topic, partition);
+  const deletable = topics.listPartitions().filter(({ topic }) => !isInternalTopic(topic));
+  const partitionsByName = Map.groupBy(deletable, ({ topic }) => topic);
   const sizes = Array.from(partitionsByName, ([name, partitions]) => {
     return { name, partitions, sizeBytes: sumSizeBytes(partitions.map(({ log }) => log)) };
   });

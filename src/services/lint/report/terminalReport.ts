@@ -4,7 +4,6 @@
  */
 import { styleText } from 'node:util';
 import { uniquePathSuffixes } from '../../../analysis/workspace/model/services.ts';
-import { addTo } from '../../../base/collections/multimap.ts';
 import { escapeUnprintable } from '../../../base/text/textWidth.ts';
 import type {
   FindingCode,
@@ -132,8 +131,7 @@ function createPathShortener({ names, topics }: LintReport): (file: string) => s
 }
 
 function groupByName(names: readonly CheckedName[]): readonly NameEntry[] {
-  const byName = new Map<string, CheckedName[]>();
-  for (const checked of names) addTo(byName, checked.location.name, checked);
+  const byName = Map.groupBy(names, (checked) => checked.location.name);
   const entries = [...byName].map(([name, uses]) => {
     const section =
       sectionOrder.find((candidate) => uses.some((checked) => getSection(checked) === candidate)) ??

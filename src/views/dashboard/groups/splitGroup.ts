@@ -1,15 +1,11 @@
 /** Splits a group's description by topic in a single pass, because a group can read hundreds of topics. */
-import { addTo } from '../../../base/collections/multimap.ts';
-import type { GroupDetail, GroupPartition } from '../../../client/model.ts';
-import type { PartitionProgress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
+import type { GroupDetail } from '../../../client/model.ts';
 
 /** Returns a function that narrows the lists of partitions to one topic. The totals remain the group's. */
 export function splitGroup(detail: GroupDetail): (topic: string) => GroupDetail {
   const { progress } = detail;
-  const offsets = new Map<string, GroupPartition[]>();
-  const measured = new Map<string, PartitionProgress[]>();
-  for (const partition of detail.partitions) addTo(offsets, partition.topic, partition);
-  for (const partition of progress?.partitions ?? []) addTo(measured, partition.topic, partition);
+  const offsets = Map.groupBy(detail.partitions, (partition) => partition.topic);
+  const measured = Map.groupBy(progress?.partitions ?? [], (partition) => partition.topic);
   return (topic) => ({
     ...detail,
     partitions: offsets.get(topic) ?? [],
