@@ -1,4 +1,5 @@
 /** Writes the same rows in each layout and encoding in which users save messages. */
+import { deflateSync, gzipSync } from 'node:zlib';
 import iconv from 'iconv-lite';
 
 export interface InputPlan {
@@ -41,6 +42,8 @@ interface Layout {
   /** In a table, each comma is replaced with the separator, and each `¸` with a comma inside a cell. */
   readonly isTable?: true;
   toLines(rows: readonly Row[]): readonly string[];
+  /** Converts the encoded lines to the content of a binary file. */
+  toBytes?(text: Buffer): Buffer;
 }
 
 const languages = {
@@ -63,7 +66,52 @@ function lines(extension: string, toLine: (row: Row) => string, ...options: read
   return { extension, options, toLines: (rows) => rows.map(toLine) };
 }
 
+/** Changes the last row of a table. */
+function damagedTable(damage: (cells: string) => string): Layout {
+  const toLines = (rows: readonly Row[]) =>
+    rows.map(toCells).map((cells, index) => (index === rows.length - 1 ? damage(cells) : cells));
+  return { extension: 'csv', isTable: true, toLines: (rows) => [header, ...toLines(rows)] };
+}
+
+function binaryFile(
+  extension: string,
+  startHex: string,
+  toBody: (text: Buffer) => Buffer = deflateSync,
+): Layout {
+  const toBytes = (text: Buffer) => Buffer.concat([Buffer.from(startHex, 'hex'), toBody(text)]);
+  return { ...lines(extension, toCells), toBytes };
+}
+
+function withBlankLines(layout: Layout, blank = ''): Layout {
+  return { ...layout, toLines: (rows) => layout.toLines(rows).flatMap((line) => [line, blank]) };
+}
+
+const irregularLayouts = {
+  missingCell: damagedTable((cells) => cells.replace(/,[^,]*/, '')),
+  extraCell: damagedTable((cells) => `${cells},sale`),
+  cutTable: damagedTable((cells) => cells.slice(0, 4)),
+  openQuote: damagedTable((cells) => cells.replace(',', ',"')),
+  strayQuote: damagedTable((cells) => cells.replace(/,(?=[\d.]+$)/, ' 5",')),
+  repeatedColumn: table(['id,name,name']),
+  shortMessageRow: table(['key,value'], (row) => (row.id % 2 ? toKey(row) : `${toKey(row)},${row.name}`)),
+  png: binaryFile('png', '89504e470d0a1a0a'),
+  pdf: binaryFile('dat', Buffer.from('%PDF-1.7\n1 0 obj\nstream\n').toString('hex')),
+  gzip: binaryFile('gz', '', gzipSync),
+  protobuf: binaryFile('dat', '0a0568656c6c6f100a1a'),
+  framedAvro: binaryFile('msg', '000000000a'),
+  textAboveBinary: binaryFile('dat', Buffer.from('P5\n2 2\n255\n').toString('hex')),
+  spacedLines: withBlankLines(lines('log', ({ name }) => `sold ${name}`)),
+  paddedValues: withBlankLines(lines('jsonl', toJson), '  '),
+  spacedMessages: withBlankLines(lines('jsonl', (row) => toJson(toMessage(row)))),
+  spacedKeyedLines: withBlankLines(
+    lines('txt', (row) => `${toKey(row)}:${row.name}`, '--key-separator', ':'),
+  ),
+  spacedTable: withBlankLines(table([header])),
+} satisfies Record<string, Layout>;
+
 const layouts = {
+  ...irregularLayouts,
+  names: lines('txt', ({ name }) => name.replaceAll(' ', '')),
   lines: lines('log', ({ id, name }) => `sold ${name}, order ${id}`),
   colouredLines: lines('out', ({ name }) => `\x1b[32mINFO\x1b[0m ${name}`),
   bracketLines: lines('dat', ({ id, name }) => `[worker-${id}] ${name}`),
@@ -114,6 +162,9 @@ const layouts = {
 export type LayoutName = keyof typeof layouts;
 export const layoutNames = Object.keys(layouts) as readonly LayoutName[];
 
+/** Damaged tables, binary files, and inputs with blank lines. */
+export const irregularLayoutNames = Object.keys(irregularLayouts) as readonly LayoutName[];
+
 export function createRows(count: number, language: InputPlan['language']): readonly Row[] {
   const { names } = languages[language];
   return Array.from({ length: count }, (_, index) => ({
@@ -133,7 +184,7 @@ export function createMessages({ layout, rowCount, language }: InputPlan): reado
 }
 
 export function createInput(plan: InputPlan): Input {
-  const { extension, isTable, toLines, options = [] }: Layout = layouts[plan.layout];
+  const { extension, isTable, toLines, toBytes, options = [] }: Layout = layouts[plan.layout];
   const rows = createRows(plan.rowCount, plan.language);
   let text = toLines(rows).join(plan.lineEnd) + (plan.endsWithLineEnd ? plan.lineEnd : '');
   if (isTable) text = text.replaceAll(',', plan.separator).replaceAll('¸', ',');
@@ -144,6 +195,7 @@ export function createInput(plan: InputPlan): Input {
   if (plan.encoding === 'legacy') encoding = languages[plan.language].codePage;
   const isStated = plan.statesEncoding && !addBOM && encoding !== 'utf-8';
   const bytes = iconv.encode(text, encoding, { addBOM });
+  if (toBytes !== undefined) return { fileName, bytes: toBytes(bytes), options };
   return { fileName, bytes, options: isStated ? [...options, '--encoding', encoding] : options };
 }
 

@@ -1,6 +1,6 @@
 /** Generates the situations of the comparison. The same seed gives the same situations. */
 import * as fc from 'fast-check';
-import { type InputPlan, type LayoutName, layoutNames } from './inputs.ts';
+import { type InputPlan, irregularLayoutNames, type LayoutName, layoutNames } from './inputs.ts';
 import type { TopicPlan } from './topics.ts';
 
 export type FrontEnd = 'file' | 'pipe' | 'dashboard' | 'mcp' | 'block' | 'dataFile' | 'seed';
@@ -39,6 +39,10 @@ const usualInput: fc.Arbitrary<InputPlan> = fc.record({
   hasTextName: oneOf(false),
 });
 
+const irregularInput: fc.Arbitrary<InputPlan> = fc
+  .tuple(usualInput, oneOf<LayoutName[]>(...irregularLayoutNames, 'spacedValues'), oneOf('\n', '\r\n'))
+  .map(([input, layout, lineEnd]) => ({ ...input, layout, lineEnd }));
+
 const anyTopic: fc.Arbitrary<TopicPlan> = fc.record({
   subject: oneOf('none', 'none', 'AVRO', 'AVRO', 'JSON', 'PROTOBUF'),
   hasKeySubject: oneOf(false, false, false, true),
@@ -49,6 +53,7 @@ const anyTopic: fc.Arbitrary<TopicPlan> = fc.record({
   isCompacted: oneOf(false, false, true),
   partitionCount: oneOf(1, 3, 6),
   partitioner: oneOf('murmur2', 'murmur2', 'crc32'),
+  hasSlowRegistry: oneOf(false, false, false, false, false, true),
 });
 
 const emptyTopic: fc.Arbitrary<TopicPlan> = fc.record({
@@ -61,6 +66,7 @@ const emptyTopic: fc.Arbitrary<TopicPlan> = fc.record({
   isCompacted: oneOf(false),
   partitionCount: oneOf(1, 3),
   partitioner: oneOf('murmur2'),
+  hasSlowRegistry: oneOf(false),
 });
 
 /** Most situations vary only the input or only the topic, because a stop in one would hide the other. */
@@ -79,6 +85,14 @@ const situation: fc.Arbitrary<Situation> = fc.oneof(
       frontEnd: oneOf('file', 'pipe', 'dashboard', 'mcp', 'block', 'seed'),
       input: usualInput,
       topic: anyTopic,
+    }),
+  },
+  {
+    weight: 3,
+    arbitrary: fc.record({
+      frontEnd: oneOf('file', 'file', 'pipe', 'pipe', 'dashboard'),
+      input: irregularInput,
+      topic: emptyTopic,
     }),
   },
   {

@@ -18,12 +18,15 @@ export interface TopicPlan {
   readonly isCompacted: boolean;
   readonly partitionCount: number;
   readonly partitioner: PartitionerName;
+  readonly hasSlowRegistry: boolean;
 }
 
 const unknownSchemaId = 900_000;
+const slowRegistryMs = 700;
 
 export async function prepareTopic(build: Build, topic: string, plan: TopicPlan): Promise<void> {
   const { earlier, partitionCount: partitions } = plan;
+  build.registryProxy.delayMs = plan.hasSlowRegistry ? slowRegistryMs : 0;
   const configs = { 'cleanup.policy': plan.isCompacted ? 'compact' : 'delete', 'retention.ms': '-1' };
   await build.client.createTopic({ name: topic, partitions, replicationFactor: 1, configs });
   const kind = plan.subject === 'none' ? 'AVRO' : plan.subject;
