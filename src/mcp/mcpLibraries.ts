@@ -5,7 +5,7 @@
 import * as zod from 'zod';
 
 export { McpServer } from '@modelcontextprotocol/server';
-export { serveStdio } from '@modelcontextprotocol/server/stdio';
+export { StdioServerTransport, serveStdio } from '@modelcontextprotocol/server/stdio';
 
 /** The parts of zod that the tools use. Its own `z` would add all of zod to the bundle, with every locale. */
 export const z = {

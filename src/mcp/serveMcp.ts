@@ -3,10 +3,13 @@
  * each bundle has its own copy of the error classes.
  */
 import { Console } from 'node:console';
+import { Readable } from 'node:stream';
 import type { StandardSchemaWithJSON } from '@modelcontextprotocol/server';
+import { readLineBlocks } from '../client/produce/input/lineBlocks.ts';
+import { hasUnsafeNumber, replaceRoundedNumbers } from '../formats/messages/messagePreview.ts';
 import { callTool } from './callTool.ts';
 import { type ClusterSources, McpClusters } from './mcpClusters.ts';
-import { McpServer, serveStdio } from './mcpLibraries.ts';
+import { McpServer, StdioServerTransport, serveStdio } from './mcpLibraries.ts';
 import { Secrets } from './secrets.ts';
 import { tools } from './tools.ts';
 
@@ -39,6 +42,7 @@ export async function serveMcp(options: ClusterSources & { readonly version: str
     return server;
   };
   const connection = serveStdio(createServer, {
+    transport: new StdioServerTransport(Readable.from(readRequests())),
     onerror: (error) => process.stderr.write(`eddy: ${secrets.mask(error.message)}\n`),
   });
   await new Promise((resolve) => {
@@ -47,6 +51,16 @@ export async function serveMcp(options: ClusterSources & { readonly version: str
   });
   await connection.close();
   await clusters.close();
+}
+
+/**
+ * The transport rounds a number such as 0.10000000000000000001 to one that looks exact. It becomes infinite
+ * instead, which every tool rejects.
+ */
+async function* readRequests(): AsyncGenerator<Buffer> {
+  const markHidden = (token: string): string => (hasUnsafeNumber(Number(token)) ? token : '1e999');
+  for await (const block of readLineBlocks(process.stdin, () => 1))
+    yield Buffer.from(replaceRoundedNumbers(block.toString(), markHidden));
 }
 
 /** Omits `$schema`, because VS Code up to 1.105 drops a tool that declares draft 2020-12. */

@@ -197,6 +197,23 @@ function testLongIntegers(): void {
     assert.equal(await readLastValue(topic, 'utf8'), '{"rate":0.123456789012345}');
   });
 
+  it('rejects a number that is short only after JSON has rounded it', async () => {
+    const topic = await fillTopic([{ value: Buffer.from('first') }]);
+    // Raw JSON reaches the server as written, as from a client that passes the text of its model.
+    const { rawJSON } = JSON as JSON & { rawJSON(text: string): unknown };
+    for (const text of ['0.10000000000000000001', '1000000000000000000000001', '1e999', '1e-999']) {
+      const number = rawJSON(text);
+      for (const message of [{ value: number }, { value: { rate: [number] } }, { key: number, value: 'a' }])
+        assert.match(await mcp.fail('publish', { topic, messages: [message] }), /over 15 digits/);
+    }
+    const value = { note: '0.10000000000000000001', fee: rawJSON('2.50000000000000000000'), mass: 6e24 };
+    await mcp.call('publish', { topic, messages: [{ value }] });
+    assert.equal(
+      await readLastValue(topic, 'utf8'),
+      '{"note":"0.10000000000000000001","fee":2.5,"mass":6e+24}',
+    );
+  });
+
   it('rejects a long decimal that an edit adds to plain JSON, but not one of the original', async () => {
     const topic = await fillTopic([{ value: Buffer.from('{"rate": 0.30000000000000004, "fee": 1}') }]);
     const [message] = await readMessages(topic);

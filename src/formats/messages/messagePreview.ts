@@ -161,7 +161,8 @@ function hasSmallParts(data: unknown, depth: number): boolean {
  * @param original the text from which the data was parsed. The decimals that it contains are exact.
  */
 export function hasUnsafeNumber(data: unknown, original = ''): boolean {
-  if (Number.isInteger(data)) return !Number.isSafeInteger(data) && Math.abs(Number(data)) < 1e21;
+  // From 1e21, a number is written with an exponent, like a decimal.
+  if (Number.isInteger(data) && Math.abs(Number(data)) < 1e21) return !Number.isSafeInteger(data);
   // A double retains every decimal of up to 15 digits.
   if (typeof data === 'number')
     return Number(data.toPrecision(15)) !== data && !original.includes(String(data));
@@ -188,13 +189,18 @@ export function sliceText(text: string, start: number, maxLength: number): strin
 
 /** An integer or a decimal that a JavaScript number would round becomes a string. */
 export function parseExactly(json: string): unknown {
+  return JSON.parse(replaceRoundedNumbers(json, (token) => `"${token}"`));
+}
+
+/** @param json a JSON value, or JSON Lines */
+export function replaceRoundedNumbers(json: string, replace: (token: string) => string): string {
   // A pattern for a whole string would overflow the stack on a string of several megabytes.
   let isInString = false;
-  const quoteUnsafe = (token: string): string => {
+  return json.replace(/\\.|["\n]|-?\d[\d.eE+-]*/g, (token) => {
     if (token === '"') isInString = !isInString;
-    return !isInString && isRounded(token) ? `"${token}"` : token;
-  };
-  return JSON.parse(json.replace(/\\.|"|-?\d[\d.eE+-]*/g, quoteUnsafe));
+    if (token === '\n') isInString = false;
+    return !isInString && isRounded(token) ? replace(token) : token;
+  });
 }
 
 function isRounded(token: string): boolean {

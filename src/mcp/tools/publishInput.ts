@@ -34,6 +34,8 @@ const sides = ['key', 'value'] as const;
 const schemaKinds: readonly unknown[] = ['avro', 'protobuf', 'json'];
 /** The fields that `read` and `trace` return in addition to those of an export. */
 const previewFields = /^(?:time|matchedIn|omittedGroups|(?:key|value)(?:Format|NotDecoded))$/;
+const roundedTemplate =
+  'The {0} has a number above 2^53 or a decimal of over 15 digits, which JSON may have rounded. For a schema or a format, pass the number as a string. Otherwise, pass the whole {0} as JSON text in a string.';
 
 /** @throws {LineError} whose line is the index of the invalid message */
 export async function encodeInput(
@@ -63,11 +65,8 @@ export async function encodeInput(
       let encoder = plan.encoders.get(side);
       if (encoder?.isExplicit !== true)
         encoder = keepsBytes ? undefined : await loader.loadFor(message, side, encoder);
-      if (keepsBytes ? hasUnsafeEdit(message, parsed, side) : hasUnsafeNumber(message[side])) {
-        const template =
-          'The {0} has a number above 2^53 or a decimal of over 15 digits, which JSON may have rounded. For a schema or a format, pass the number as a string. Otherwise, pass the whole {0} as JSON text in a string.';
-        throw new LineError(line, template, side);
-      }
+      if (keepsBytes ? hasUnsafeEdit(message, parsed, side) : hasUnsafeNumber(message[side]))
+        throw new LineError(line, roundedTemplate, side);
       if (encoder !== undefined) encoders.set(side, withQuotedNumbers(encoder));
     }
     if (isUncommitted(parsed.members)) uncommittedLine ??= line;
@@ -102,7 +101,12 @@ function parseMessage(message: InputMessage, line: number): ParsedMessage {
   const cutField = findCutField(message);
   if (cutField !== undefined)
     throw new LineError(line, '"{0}" was cut by read. To get all of it, call read with part.', cutField);
-  const parsed = readJsonText(JSON.stringify(message));
+  const rejectInfinite = (_name: string, data: unknown): unknown => {
+    if (typeof data === 'number' && !Number.isFinite(data))
+      throw new LineError(line, roundedTemplate, 'value');
+    return data;
+  };
+  const parsed = readJsonText(JSON.stringify(message, rejectInfinite));
   if ('parseError' in parsed)
     throw new LineError(line, parsed.parseError.template, ...parsed.parseError.values);
   const unknown = parsed.unknownFields.find((name) => !previewFields.test(name));
