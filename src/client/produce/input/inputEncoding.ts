@@ -3,7 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import { createDecoder } from '../../../base/text/decodeText.ts';
 import { findLocaleEncoding, getEncodingName, type TextEncoding } from '../../../base/text/textEncoding.ts';
 import { FileSyntaxError, type LineErrorCode } from '../../../formats/messages/lineError.ts';
-import { linesRemedy } from './isOneValue.ts';
+import { lineOrWholeRemedies } from './isOneValue.ts';
 
 export interface TextReading {
   readonly encoding: TextEncoding;
@@ -23,7 +23,7 @@ export class TextEncodingError extends FileSyntaxError {
       ? new TextEncodingError(line, 'This line has zero bytes, so it is not text in UTF-8.')
       : new TextEncodingError(line, 'This is not valid {0}.', getEncodingName(stated ?? 'utf8'));
     if (bytes.includes(0))
-      error.remedies = [{ option: 'encoding', goal: 'To convert text, {0}.' }, linesRemedy];
+      error.remedies = [{ option: 'encoding', goal: 'To convert text, {0}.' }, ...lineOrWholeRemedies];
     if (stated === undefined) error.#unread = { bytes, rest };
     return error;
   }
@@ -66,7 +66,7 @@ const usualEncodings: readonly TextEncoding[] = [
 /** An example starts this many bytes before the first one that is not ASCII. */
 const contextBytes = 20;
 const maxExampleLength = 60;
-const maxExaminedBytes = 64 * 1024;
+export const maxExaminedBytes = 64 * 1024;
 
 /** Yields the first word with each byte above ASCII. The second byte of a character can be `@` or higher. */
 function* listWords(bytes: Buffer): Generator<Buffer> {
@@ -92,6 +92,21 @@ function readExample(line: Buffer, encoding: TextEncoding): string | undefined {
   const text = decoded.replace(/\s+/g, ' ').trim();
   if (/[\p{Cc}\uFFFD]/u.test(text)) return undefined;
   return `${start > 0 ? '…' : ''}${text.slice(0, maxExampleLength)}${text.length > maxExampleLength ? '…' : ''}`;
+}
+
+/**
+ * Lines and binary data keep their bytes, so UTF-16 without a byte order mark would be sent in pieces or whole.
+ * @param evidence must match the text, because other data is often valid in UTF-16 by chance
+ * @throws {TextEncodingError} if the start of the input is such text
+ */
+export function rejectUtf16(input: Buffer, evidence: RegExp): void {
+  const start = input.subarray(0, maxExaminedBytes);
+  for (const encoding of ['utf16le', 'utf16be']) {
+    // The colours of a log start with ESC.
+    const text = createDecoder(encoding).write(start).replaceAll('\x1b', '');
+    if (evidence.test(text) && !/[^\P{Cc}\s]|\uFFFD/u.test(text))
+      throw TextEncodingError.at(1, start, undefined);
+  }
 }
 
 /**

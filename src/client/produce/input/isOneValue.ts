@@ -8,6 +8,7 @@ import { checkXml } from '../../../formats/messages/input/xmlDocument.ts';
 import { FileSyntaxError } from '../../../formats/messages/lineError.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import type { InputBytes } from './inputBytes.ts';
+import { rejectUtf16 } from './inputEncoding.ts';
 
 export const linesRemedy: Remedy = {
   option: 'format',
@@ -32,7 +33,7 @@ export function isBinary(bytes: Buffer): boolean {
 /**
  * Reads the whole input only if its first line can start one value.
  * @param fileName undefined for a stream, whose later lines may not have arrived
- * @throws {FileSyntaxError} if the input can be both
+ * @throws {FileSyntaxError} if the input can be both, or is UTF-16 without a byte order mark
  */
 export async function isOneValue(
   input: InputBytes,
@@ -45,6 +46,8 @@ export async function isOneValue(
   }
   if (formatOfName(fileName ?? '') === 'text' || !(await mayStartBinaryValue(input))) return false;
   const bytes = await input.peekAll();
+  // Short binary data can contain one ASCII character of UTF-16 by chance.
+  rejectUtf16(bytes, /\n.|[\n -~].*[\n -~]/);
   // MessagePack and Protobuf with only strings have no control characters.
   if (isLikelyMessagePack(bytes) || (bytes[0] === lineFeed && readRawFields(bytes) !== undefined))
     return true;

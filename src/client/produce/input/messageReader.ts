@@ -252,6 +252,7 @@ class MessageReader {
     const mayBeOneValue =
       fileName !== undefined && !isValidated && (formatOfName(fileName) ?? 'binary') === 'binary';
     const hasTabs = block.includes(0x09);
+    checker?.checkBlock(block);
     for (const cursor = new LineCursor(block); cursor.next();) {
       const line = this.#input.line++;
       if (skipsBlank && cursor.isBlank()) continue;

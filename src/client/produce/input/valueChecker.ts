@@ -8,6 +8,7 @@ import { isKeyedMessage, listExtraFields } from '../../../formats/messages/jsonL
 import { FileSyntaxError } from '../../../formats/messages/lineError.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import type { LayoutOptions } from './chooseLayout.ts';
+import { maxExaminedBytes, rejectUtf16 } from './inputEncoding.ts';
 import { formatFields } from './inputWarner.ts';
 import { ambiguousValueError, isBinary, lineOrWholeRemedies, linesRemedy } from './isOneValue.ts';
 
@@ -15,6 +16,7 @@ import { ambiguousValueError, isBinary, lineOrWholeRemedies, linesRemedy } from 
 export class ValueChecker {
   readonly #options: LayoutOptions;
   #first: JsonItem | undefined;
+  #start = Buffer.alloc(0);
   #isFirstJson = false;
   #hasWarnedAboutBytes = false;
   /** False after the second value. */
@@ -42,6 +44,13 @@ export class ValueChecker {
     const { l10n, onWarning } = this.#options;
     const goal = 'To send each row of a table as JSON, {0}.';
     onWarning(l10n.t('Each line is sent as text.'), [{ option: 'format', value: 'csv', goal }]);
+  }
+
+  /** @throws {FileSyntaxError} if the lines are UTF-16, whose first zero byte can follow the first line */
+  checkBlock(block: Buffer): void {
+    if (this.#start.length >= maxExaminedBytes) return;
+    this.#start = Buffer.concat([this.#start, block]);
+    if (block.includes(0)) rejectUtf16(this.#start, /\n/);
   }
 
   /** @throws {FileSyntaxError} if the line has the columns of the console consumer */

@@ -152,6 +152,16 @@ describe('a message file in a legacy encoding', () => {
     assert.match((await read([log], { fileName: 'a.log' })).error, /^1 This line has zero bytes/);
   });
 
+  it('rejects UTF-16 whose first line has no zero byte, or that resembles binary data', async () => {
+    for (const text of ['의자\n', '你好\nabc\n', '海上 1\n2\n', 'Привет\nмир', 'sold 의자\n'])
+      for (const options of [{}, { fileName: 'a.txt' }, { fileName: 'a.dat' }]) {
+        const { error } = await read([Buffer.from(text, 'utf16le')], options);
+        assert.match(error, /--encoding/, `${text} ${options.fileName}`);
+      }
+    const readings = await listReadings(Buffer.from('의자\n선반\n', 'utf16le'), 'a.txt', 'en');
+    assert.ok(readings.includes('utf16le 의자 선반'), readings.join());
+  });
+
   it('does not take a log or binary data with a few zero bytes for UTF-16', async () => {
     const log = await read([Buffer.from('got id=12\nsent it to \0 the shop\n')], { fileName: 'a.log' });
     assert.deepEqual(log.values, ['got id=12', 'sent it to \0 the shop']);
