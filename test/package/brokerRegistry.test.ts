@@ -58,6 +58,21 @@ describe('the schema registry of the broker command', () => {
     }
   });
 
+  it('is the default of the commands that decode', async () => {
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'eddy-registry-'));
+    writeFileSync(join(folder.path, 'name.avsc'), '"string"');
+    const args = command('--schema-registry 0 --topic a:1 --schema a-value=name.avsc');
+    using broker = spawn(process.execPath, args, { cwd: folder.path });
+    const [ready] = await once(createInterface({ input: broker.stdout }), 'line');
+    const servers = ['--bootstrap-servers', ready.replace(/^ready /, '')];
+    const run = (line: string, input = '') =>
+      spawnSync(process.execPath, [cli, ...line.split(' '), ...servers], { input, encoding: 'utf8' }).stdout;
+    run('publish a', '"lamp-7731"');
+    assert.equal(JSON.parse(run('read a --format json')).value, 'lamp-7731');
+    assert.match(run('trace lamp-7731 --format json'), /"value":"lamp-7731"/);
+    assert.match(run('read a --format json --raw'), /"value":\{"base64"/);
+  });
+
   it('does not start with a schema that it cannot register', () => {
     assertFails('--schema a=order.avsc', 2, /--schema requires --schema-registry/);
     assertFails('--schema-registry 0 --schema order.avsc', 2, /expected SUBJECT=FILE/);

@@ -48,7 +48,8 @@ export async function applyCommand(args: readonly string[]): Promise<number> {
   const isLocal = (values['bootstrap-servers'] ?? values.config) === undefined;
   const addresses = { ...(isLocal && getLocalAddresses(file.content)), ...values };
   const name = values.env ?? (isLocal ? 'embedded' : (values['bootstrap-servers'] ?? values.config ?? ''));
-  return await withCluster({ ...addresses, naming: { id: 'terminal', name } }, (service, registry) =>
+  const cluster = { ...addresses, naming: { id: 'terminal', name }, usesSchemas: true };
+  return await withCluster(cluster, (service, registry) =>
     apply(file, { service, registry, environment: name }, { ...values, isJson }).catch(reportError),
   );
 }

@@ -34,7 +34,7 @@ export interface ClusterArguments extends ClusterSelection {
   /** If true, the command can delete data, so it checks which project owns the cluster. */
   readonly canDelete?: boolean;
   /** If true, a local Eddy cluster's own registry is the default, so that a topic's schema is not missed. */
-  readonly publishes?: boolean;
+  readonly usesSchemas?: boolean;
   /** If true, the command shows the address in its own confirmation, so the cluster need not be Eddy. */
   readonly confirmsAddress?: boolean;
   /** The path of the cluster file, if an option selects it. */
@@ -107,9 +107,11 @@ export async function withCluster(
       throw error;
     }));
   const service = new TerminalClient({ ...profile, beforeWrite }, isAddressKnown ? undefined : note);
-  const address = profile.schemaRegistry ?? (cluster.publishes ? await findOwnRegistry(service) : undefined);
-  const registry = address && new RegistryClient(address, profile.readOnlyReason);
+  let registry: RegistryClient | undefined;
   try {
+    const address =
+      profile.schemaRegistry ?? (cluster.usesSchemas ? await findOwnRegistry(service) : undefined);
+    registry = address && new RegistryClient(address, profile.readOnlyReason);
     if (cluster.canDelete) await checkClusterOwner(service, resolved, cluster.file);
     const code = await work(service, registry);
     if (code === 3) reportClosedPort(resolved, cluster.file);

@@ -28,8 +28,13 @@ export async function joinCluster(
   const isUsable = await canServeProject(client, source === serversVariable ? {} : project).catch(
     () => false,
   );
-  const registry = profile.schemaRegistry ?? (isUsable ? await findOwnRegistry(client) : undefined);
-  await client.close();
+  let registry = profile.schemaRegistry;
+  try {
+    if (isUsable) registry ??= await findOwnRegistry(client);
+  } finally {
+    await client.close();
+  }
+  if (registry?.problem !== undefined) throw new Error(`The schema registry is unknown. ${registry.problem}`);
   if (isUsable)
     return {
       servers,

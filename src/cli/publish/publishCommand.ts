@@ -98,7 +98,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   const mapsSchemaIds = values['no-map-schema-ids'] ? false : values['map-schema-ids'];
   const fileName = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
   limitYoungGeneration();
-  return await withCluster({ ...values, publishes: true }, async (service, registry) => {
+  return await withCluster({ ...values, usesSchemas: true }, async (service, registry) => {
     const findRowTypes = createWorkspaceRowTypeFinder(topic, registry, values.workspace);
     const choices = await findNearestChoices(resolve(values.workspace ?? '.'));
     const context = { registry, choices, folder: process.cwd(), l10n: englishLocalizer };

@@ -41,7 +41,8 @@ const historiesPerWrite = 250;
 export async function readCommand(args: readonly string[]): Promise<number> {
   const query = parseReadArguments(args, Date.now());
   limitYoungGeneration();
-  return await withCluster(query.cluster, (service, registry) => read(service, registry, query));
+  const cluster = { ...query.cluster, usesSchemas: !query.raw };
+  return await withCluster(cluster, (service, registry) => read(service, registry, query));
 }
 
 async function read(

@@ -77,7 +77,7 @@ async function run(args: readonly string[]): Promise<number> {
       'schema-registry': embedded?.registryUrl,
       ...values,
       isChange: isInherited,
-      publishes: true,
+      usesSchemas: true,
       security: embedded?.security,
       naming: {
         id: isExternal ? 'terminal' : 'embedded',

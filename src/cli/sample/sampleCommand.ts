@@ -38,7 +38,7 @@ export async function sampleCommand(args: readonly string[]): Promise<number> {
   const l10n = englishLocalizer;
   if (!values['from-cluster'])
     return await printSample(topic, values, { registry: undefined, choices, folder, l10n });
-  return await withCluster(values, async (service, registry) => {
+  return await withCluster({ ...values, usesSchemas: true }, async (service, registry) => {
     // Unlike loadTopicShape, this request fails if the cluster is unreachable. It also lists the
     // dead-letter topics, whose messages the sample avoids.
     await service.metadata();

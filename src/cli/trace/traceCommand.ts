@@ -26,7 +26,7 @@ import { formatTraceJson, formatTraceText } from './traceText.ts';
 export async function traceCommand(args: readonly string[]): Promise<number> {
   const query = parseTraceArguments(args);
   limitYoungGeneration();
-  return await withCluster(query.cluster, async (service, registry) => {
+  return await withCluster({ ...query.cluster, usesSchemas: true }, async (service, registry) => {
     const result = await trace(service, registry, query);
     const names = query.deliveries ? await openTerminalNames(service, query.format) : undefined;
     const lookup = new HistoryLookup(service, printError, names);

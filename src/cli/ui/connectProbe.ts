@@ -56,7 +56,7 @@ export class ClusterProbe {
     await Promise.all([this.#client.close(), this.#control.close()]);
   }
 
-  async #identifyAny(): Promise<ProbeResult> {
+  async #identifyAny(): Promise<ClusterIdentity> {
     // This sends no request while the connection is open.
     if (!(await this.#control.isSupported())) return await this.#identifyOther();
     this.#other = undefined;
@@ -81,17 +81,11 @@ export class ClusterProbe {
     this.#servers = [...new Set([...this.#client.profile.bootstrapServers, ...advertised])];
   }
 
-  async #identify({ clusterId, brokers }: ClusterInfo): Promise<ProbeResult> {
+  async #identify({ clusterId, brokers }: ClusterInfo): Promise<ClusterIdentity> {
     this.#updateServers(brokers);
-    const other = { clusterId, isLocalEddy: false, registryUrl: undefined };
-    if ((await this.#client.eddy()) === undefined) return other;
-    for (const { id } of brokers) {
-      const configs = await readEddyConfigs(this.#client, id);
-      if (configs === undefined) continue;
-      // A tunnel can lead to the Eddy cluster of another machine.
-      if (!isThisMachine(configs.machine)) return other;
-      return { clusterId, isLocalEddy: true, registryUrl: configs.schemaRegistry?.url };
-    }
-    return 'unknown';
+    const { machine, schemaRegistry } = await readEddyConfigs(this.#client, brokers);
+    // A tunnel can lead to the Eddy cluster of another machine.
+    if (!isThisMachine(machine)) return { clusterId, isLocalEddy: false, registryUrl: undefined };
+    return { clusterId, isLocalEddy: true, registryUrl: schemaRegistry?.url };
   }
 }

@@ -41,7 +41,8 @@ export const describeConfigs = handler({
       {
         requestField: 'resources',
         responseField: 'results',
-        required: (resource) => configResourceAcl('describeConfigs', resource),
+        required: (resource) =>
+          isPublic(resource) ? undefined : configResourceAcl('describeConfigs', resource),
       },
     ],
   },
@@ -75,6 +76,12 @@ export const describeConfigs = handler({
     ),
   }),
 });
+
+/** Every login needs these two configs of Eddy to find the cluster's schema registry. */
+function isPublic({ resourceType, configurationKeys }: Resource): boolean {
+  if (resourceType !== brokerResource || !configurationKeys?.length) return false;
+  return configurationKeys.every((name) => name === 'eddy.machine' || name === 'eddy.schema.registry.url');
+}
 
 /** @throws if the resource is invalid or does not exist */
 function describeResource(

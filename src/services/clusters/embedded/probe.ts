@@ -5,7 +5,8 @@
 import { hostname, platform } from 'node:os';
 import { ClusterClient } from '../../../client/clusterClient.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
-import type { ClusterInfo, ClusterSecurity } from '../../../client/model.ts';
+import { localError, toKafkaError } from '../../../client/errors.ts';
+import type { ClusterInfo, ClusterSecurity, RegistryProfile } from '../../../client/model.ts';
 
 const timeoutMs = 3_000;
 const machineConfig = 'eddy.machine';
@@ -42,7 +43,8 @@ export async function probeCluster(
     if (info === undefined) return undefined;
     const broker = info.brokers.find(({ host, port }) => `${host}:${port}` === bootstrapServer);
     // Only the probed broker is queried, because the others may be unreachable.
-    const configs = broker && (await Promise.race([readEddyConfigs(client, broker.id), timeout]));
+    const reading = broker && readEddyConfigs(client, [broker]).catch(() => undefined);
+    const configs = await Promise.race([reading, timeout]);
     return { info, machine: configs?.machine, schemaRegistry: configs?.schemaRegistry };
   } finally {
     clearTimeout(timer);
@@ -62,29 +64,42 @@ export async function findRegistry(
   return undefined;
 }
 
-/** Like `findRegistry`, but uses the connections of a client. Never rejects. */
-export async function findOwnRegistry(client: ClusterClient): Promise<ProbedCluster['schemaRegistry']> {
-  return await inBackground(async () => {
-    if ((await client.eddy()) === undefined) return undefined;
-    for (const { id } of (await client.metadata([])).brokers) {
-      const configs = await readEddyConfigs(client, id);
-      if (configs !== undefined) return isThisMachine(configs.machine) ? configs.schemaRegistry : undefined;
-    }
-    return undefined;
-  }).catch(() => undefined);
+/**
+ * Like `findRegistry`, but uses the connections of a client. If an Eddy cluster does not report its registry,
+ * the result has a `problem`, because the registry may exist.
+ * @throws {KafkaError} if the cluster is unreachable
+ */
+export async function findOwnRegistry(client: ClusterClient): Promise<RegistryProfile | undefined> {
+  if ((await client.eddy()) === undefined) return undefined;
+  try {
+    const configs = await inBackground(async () =>
+      readEddyConfigs(client, (await client.metadata([])).brokers),
+    );
+    return isThisMachine(configs.machine) ? configs.schemaRegistry : undefined;
+  } catch (error) {
+    return { url: '', problem: `The cluster did not report its URL. ${toKafkaError(error).message}` };
+  }
 }
 
-/** Returns undefined if the broker does not return its configs. Never rejects. */
+/**
+ * Tries each broker, because some may be down.
+ * @throws {KafkaError} if none returns its configs
+ */
 export async function readEddyConfigs(
   { admin }: ClusterClient,
-  brokerId: number,
-): Promise<Omit<ProbedCluster, 'info'> | undefined> {
-  const result = await admin
-    .describeBrokerConfigs([brokerId], { names: [machineConfig, registryConfig] })
-    .catch(() => undefined);
-  const entries = result?.values.get(brokerId);
-  if (entries === undefined) return undefined;
-  const getValue = (config: string) => entries.find(({ name }) => name === config)?.value ?? undefined;
-  const url = getValue(registryConfig);
-  return { machine: getValue(machineConfig), schemaRegistry: url ? { url } : undefined };
+  brokers: ClusterInfo['brokers'],
+): Promise<Omit<ProbedCluster, 'info'>> {
+  let failure = localError('NETWORK', 'No broker is running.');
+  for (const { id } of brokers) {
+    const { values, errors } = await admin.describeBrokerConfigs([id], {
+      names: [machineConfig, registryConfig],
+    });
+    failure = errors.get(id) ?? failure;
+    const entries = values.get(id);
+    if (entries === undefined) continue;
+    const getValue = (config: string) => entries.find(({ name }) => name === config)?.value ?? undefined;
+    const url = getValue(registryConfig);
+    return { machine: getValue(machineConfig), schemaRegistry: url ? { url } : undefined };
+  }
+  throw failure;
 }

@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
+import { mock } from 'node:test';
+import { ClusterClient } from '../../../../../src/client/clusterClient.ts';
 import { isEddyCluster } from '../../../../../src/client/connection/metadata.ts';
 import type { KafkaServer } from '../../../../../src/cluster/server/server.ts';
 import { startCluster } from '../../../../../src/cluster/server/startCluster.ts';
@@ -10,7 +12,11 @@ import {
   sanitizeSecuritySettings,
 } from '../../../../../src/services/clusters/embedded/embeddedSecurity.ts';
 import { KeyStore } from '../../../../../src/services/clusters/embedded/keyStore.ts';
-import { isThisMachine, probeCluster } from '../../../../../src/services/clusters/embedded/probe.ts';
+import {
+  findOwnRegistry,
+  isThisMachine,
+  probeCluster,
+} from '../../../../../src/services/clusters/embedded/probe.ts';
 import { temporaryDirectory } from '../../../../unit/cluster/server/storage/temporaryDirectory.ts';
 
 describe('probeCluster', () => {
@@ -72,6 +78,25 @@ describe('probeCluster', () => {
     const result = await probeCluster(address, (await loadSecurity()).internalClient);
     assert.equal(isThisMachine(result?.machine), true);
     assert.equal(await probeCluster(address), undefined);
+  });
+
+  it('finds the registry without a permission, and does not report a failed request as no registry', async () => {
+    const security = { authorizer: { superUsers: [], allowsWithoutAcl: false } };
+    server = await startCluster({ ...options, schemaRegistryPort: 0, security }, host);
+    const bootstrapServers = [`127.0.0.1:${server.listening[0]?.port}`];
+    const client = new ClusterClient({ profile: { id: 'test', name: '', bootstrapServers } });
+    try {
+      assert.match((await findOwnRegistry(client))?.url ?? '', /^http:/);
+      for (const names of [undefined, ['eddy.machine', 'num.partitions']]) {
+        const { errors } = await client.admin.describeBrokerConfigs([1], names && { names });
+        assert.equal(errors.get(1)?.name, 'CLUSTER_AUTHORIZATION_FAILED');
+      }
+      const errors = new Map([[1, new Error('Busy.')]]);
+      mock.method(client.admin, 'describeBrokerConfigs', async () => ({ values: new Map(), errors }));
+      assert.match((await findOwnRegistry(client))?.problem ?? '', /did not report its URL.*Busy/);
+    } finally {
+      await client.close();
+    }
   });
 
   it("does not mistake another cluster ID for Eddy's", () => {
