@@ -6,10 +6,8 @@ interface WithChoices<Choice> {
 }
 
 /** @throws {UsageError} */
-export function parseFormat<Format extends string>(text: string, { choices }: WithChoices<Format>): Format {
-  const format = choices.find((candidate) => candidate === text);
-  if (format !== undefined) return format;
-  throw new UsageError(`--format: expected ${choices.join(' or ')}, got "${text}"`);
+export function parseFormat<Format>(text: string, option: WithChoices<Format>): Format {
+  return parseChoice('--format', text, option);
 }
 
 /** @throws {UsageError} */
