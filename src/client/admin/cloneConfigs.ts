@@ -110,7 +110,7 @@ function needsOverride(name: string, value: string, defaults: TopicLimits): bool
   if (name === 'retention.ms')
     return defaults.retentionMs === undefined || toLimit(value) > defaults.retentionMs;
   if (name === 'max.message.bytes') return Number(value) > defaults.maxMessageBytes;
-  return name === 'cleanup.policy' && (value !== 'delete' || defaults.requiresKey);
+  return name === 'cleanup.policy' && (value !== 'delete' || defaults.requiresKey === true);
 }
 
 function toLimit(value: string | number | undefined): number {

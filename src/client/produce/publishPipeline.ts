@@ -27,11 +27,6 @@ export interface PublishReport {
   readonly lineError: LineError | undefined;
 }
 
-/** The limits can be pending, so that repeated sends share one request. */
-interface SharedLimits {
-  readonly pendingLimits?: Promise<TopicLimits | undefined> | undefined;
-}
-
 /** Publishes one input to one topic. */
 export class PublishPipeline {
   readonly #options: PipelineOptions;
@@ -43,9 +38,9 @@ export class PublishPipeline {
   #isQueued = false;
   #validatedCount: number | undefined;
 
-  constructor(options: PipelineOptions & PublishTarget & SharedLimits) {
+  constructor(options: PipelineOptions & PublishTarget) {
     this.#options = options;
-    this.#limits = options.limits ? Promise.resolve(options.limits) : options.pendingLimits;
+    this.#limits = options.limits && Promise.resolve(options.limits);
     this.#publisher = new StreamPublisher(options.service, options, options.produceOptions.signal);
     this.#stages = createStages({
       ...options,

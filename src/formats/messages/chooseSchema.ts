@@ -44,6 +44,8 @@ export interface FramedPayload {
   readonly type: SampledType | undefined;
   /** The name of the frame, if Eddy cannot write it. */
   readonly foreignFrame: string | undefined;
+  /** True if it has 8 bytes, including the frame. */
+  readonly mayBeLong?: boolean;
 }
 
 export interface SampledType {
@@ -203,7 +205,15 @@ function followMessages(
     );
     return stop('foreignFrame', text, side);
   }
-  if (subject.state === 'noRegistry') return { conflict: describeMissingRegistry(side, l10n) };
+  if (subject.state === 'noRegistry') {
+    const conflict = describeMissingRegistry(side, l10n);
+    if (!framed.every(({ mayBeLong }) => mayBeLong)) return { conflict };
+    const text = l10n.t(
+      'The recent messages are longs or have schema IDs, and no schema registry is selected.',
+    );
+    const asLong: Remedy = { option: `${side}-format`, value: 'long', goal: 'To send a long, {0}.' };
+    return { conflict: { ...conflict, text, remedies: [asLong, ...conflict.remedies] } };
+  }
   const sampled = framed.flatMap(({ type }) => type ?? []);
   const types = sampled.filter(
     (type, index) => sampled.findIndex(({ name }) => name === type.name) === index,

@@ -23,17 +23,17 @@ export function listBlockOptions(l10n: Localizer, runOptions: RunOptions = {}): 
     name: `${side}-format`,
     describeUse: () => l10n.t('set "{0}-format:" to avro, protobuf or json-schema', side),
   });
-  const allowMismatch: OptionWording = {
-    name: '@allow-mismatch',
-    describeUse: () => l10n.t('add "-- @allow-mismatch" to the block'),
-  };
   return {
     'key-format': toFormatLine('key'),
     'key-schema': toSchemaLine('key'),
     'value-format': toFormatLine('value'),
     'value-schema': toSchemaLine('value'),
     'schema-registry': runOptions['schema-registry'],
-    'schema-id': allowMismatch,
+    // In a block without a format, the pragma would send the text as typed.
+    'schema-id': {
+      name: '@allow-mismatch',
+      describeUse: () => l10n.t('state a format such as avro, and add "-- @allow-mismatch" to the block'),
+    },
     'no-schema-id': {
       name: 'value-format',
       describeUse: (side = 'value') => l10n.t('add "{0}-format: {1}"', side, 'avro(FILE)'),
@@ -41,7 +41,10 @@ export function listBlockOptions(l10n: Localizer, runOptions: RunOptions = {}): 
     partitioner: runOptions.partitioner,
     partition: { name: '@partition', describeUse: () => l10n.t('add "-- @partition:" to the block') },
     compression: runOptions.compression,
-    'allow-mismatch': allowMismatch,
+    'allow-mismatch': {
+      name: '@allow-mismatch',
+      describeUse: () => l10n.t('add "-- @allow-mismatch" to the block'),
+    },
   };
 }
 

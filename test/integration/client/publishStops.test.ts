@@ -4,15 +4,18 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { mock } from 'node:test';
 import { Kafka, logLevel, type Message, Partitioners } from 'kafkajs';
 import { englishLocalizer as l10n } from '../../../src/base/localizer.ts';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
+import { brokerError } from '../../../src/client/errors.ts';
 import type { LineMessage } from '../../../src/client/produce/input/messageReader.ts';
 import { PublishPipeline } from '../../../src/client/produce/publishPipeline.ts';
 import { partitionForKey } from '../../../src/client/produce/send/partitioner.ts';
 import { createSendSettings, type SendChoices } from '../../../src/client/produce/send/sendSettings.ts';
 import { noChoices } from '../../../src/client/schemas/topicChoices.ts';
 import { parseKafkaFile } from '../../../src/formats/kafkaFile/parse.ts';
+import { errorCodes } from '../../../src/formats/protocol/errors.ts';
 import { runFile } from '../../../src/services/run/runFile.ts';
 import { createRunVariables } from '../../../src/services/run/variables.ts';
 import { listedRegistry, orderSchema } from '../../unit/client/schemas/listedRegistry.ts';
@@ -101,6 +104,21 @@ describe('a tombstone', () => {
     assert.equal(await publish(client, 'seats', {}), 'unknownPartitioner');
   });
 
+  it('needs a stated partitioner if the topic is unreadable, and is or may be compacted', async () => {
+    const { client } = await startEddy();
+    await fillTopic(client, 'seats', inTurn, compacted);
+    await fillTopic(client, 'events', inTurn, { 'retention.ms': '-1' });
+    const deny = () => Promise.reject(brokerError(errorCodes.TOPIC_AUTHORIZATION_FAILED));
+    const read = mock.method(client, 'read', deny);
+    assert.equal(await publish(client, 'seats', {}), 'unknownPartitioner');
+    assert.equal(await publish(client, 'seats', {}, { partitioner: 'murmur2' }), hashed);
+    assert.equal(await publish(client, 'events', {}), hashed);
+    mock.method(client.admin, 'describeTopicConfigs', deny);
+    assert.equal(await publish(client, 'events', {}), 'unknownPartitioner');
+    read.mock.restore();
+    assert.equal(await publish(client, 'seats', {}), 'unknownPartitioner');
+  });
+
   it('follows the hash if that explains most keys, or if the topic is not compacted', async () => {
     const { client } = await startEddy();
     const byHash = keys.map((key) => ({ key, value: '{}', timestamp: String(1.7e12) }));
@@ -121,7 +139,7 @@ describe('a run', () => {
       (await run(client, folder.root, `PRODUCER\ntopic: loans\n${lines}\n{"id":1}`))[0];
     assert.match(
       (await send('value-format: avro\nvalue-schema: orders-value'))?.text ?? '',
-      /avro\(FILE\).*@allow-mismatch/,
+      /avro\(FILE\).*state a format.*@allow-mismatch/,
     );
     assert.equal((await send('value-format: avro(order.avsc)'))?.state, 'passed');
     assert.equal(

@@ -26,15 +26,16 @@ export async function classifyPayloads(
     if (bytes === null) continue;
     const frame = readFrame(side, bytes, record.headers, registry?.idBytes);
     const type = toSampledType(await decoder?.decode(record, side), `${record.topic}-${side}`);
-    // A long can resemble a schema ID.
-    const isLong = !isRegistryDown && bytes.length === longBytes && frame?.body !== bytes;
+    // A long can resemble a schema ID. Only the registry can distinguish them.
+    const mayBeLong = bytes.length === longBytes && frame?.body !== bytes;
+    const isLong = mayBeLong && registry !== undefined && !isRegistryDown;
     if (type === undefined && (frame === undefined || isLong)) {
       payloads.push({ content: classifyContent(bytes) });
       continue;
     }
     // Only the decoder detects an ID of 8 bytes that the registry's settings do not declare.
     const foreignFrame = frame === undefined ? 'Apicurio 2' : findForeignFrame(frame, bytes, side);
-    payloads.push({ content: 'framed', type, foreignFrame });
+    payloads.push({ content: 'framed', type, foreignFrame, mayBeLong });
   }
   return payloads;
 }

@@ -14,11 +14,6 @@ import {
   toKeyName,
 } from './partitioner.ts';
 
-interface Detection extends KeyRouting {
-  /** True if the hash is only the default, because a part of the topic could not be read in time. */
-  readonly isUnread: boolean;
-}
-
 interface KeyPlacement {
   readonly key: Uint8Array;
   readonly partition: number;
@@ -38,7 +33,7 @@ export async function detectPartitioner(
   topic: string,
   partitionCount: number,
   evidence = new TopicEvidence(service),
-): Promise<Detection> {
+): Promise<KeyRouting> {
   const { applications, readAll, failure } = await evidence.read(topic);
   const stored = (applications.length > 0 || failure !== undefined ? applications : await readAll()).filter(
     isPlaced,
@@ -53,8 +48,8 @@ export async function detectPartitioner(
     ({ key, partition }) => partitionForKey(key, partitionCount, partitioner) !== partition,
   );
   const followsKeys = moved.length > 0 && (await isCompacted(service, topic).catch(() => false));
-  if (!followsKeys) return { partitioner, isUnread };
-  const isHashUnknown = explaining === undefined;
+  const isHashUnknown = moved.length > 0 && explaining === undefined;
+  if (!followsKeys) return { partitioner, isUnread, isHashUnknown };
   return {
     partitioner,
     isUnread,

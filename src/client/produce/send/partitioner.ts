@@ -25,8 +25,10 @@ export interface KeyRouting {
   readonly partitioner: PartitionerName;
   /** The keys of a compacted topic that are stored in another partition than their hash, by `toKeyName`. */
   readonly keyPartitions?: ReadonlyMap<string, number> | undefined;
-  /** True if no hash explains the keys of a compacted topic. `keyPartitions` then has every located key. */
+  /** True if no hash explains the keys. In a compacted topic, `keyPartitions` then has every located key. */
   readonly isHashUnknown?: boolean;
+  /** True if the hash is only the default, because a part of the topic could not be read in time. */
+  readonly isUnread?: boolean;
 }
 
 export function toKeyName(key: Uint8Array): string {

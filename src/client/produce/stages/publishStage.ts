@@ -37,7 +37,7 @@ export interface PipelineOptions extends ComparedTopic {
   /** Lets several inputs share one sample of the topic. */
   readonly comparison?: TopicComparison;
   /** If undefined, the pipeline requests the limits when it needs them. */
-  readonly limits?: TopicLimits | undefined;
+  readonly limits?: TopicLimits | Promise<TopicLimits | undefined> | undefined;
   /** If true, the caller only validates, so no message is retained for sending. */
   readonly isDryRun?: boolean;
   /** Passed to the client with each batch. Its signal also stops reading. */

@@ -11,13 +11,16 @@ export function createTombstoneStage(context: StageContext): PublishStage {
         value === null && (partition === undefined || !(keepsPartition || isPinned)),
     );
     const limits = routed.length > 0 ? await loadLimits() : undefined;
-    if (!limits?.requiresKey || limits.partitionCount === undefined) return batch;
-    const routing = await produceOptions.choosePartitioner?.(topic, limits.partitionCount);
-    if (!routing?.isHashUnknown) return batch;
+    const { requiresKey, partitionCount = 1 } = limits ?? {};
+    // A topic whose configs cannot be read may be compacted.
+    if (requiresKey === false || partitionCount === 1) return batch;
+    const routing = await produceOptions.choosePartitioner?.(topic, partitionCount);
+    if (!routing?.isHashUnknown && !routing?.isUnread) return batch;
     const lost = routed.find(({ key }) => key !== undefined && !routing.keyPartitions?.has(toKeyName(key)));
     if (lost === undefined) return batch;
-    const template =
-      'No known partitioner explains the recent keys of {0}, so this tombstone could miss its key. Export the message, and set its value to null.';
+    const template = routing.isUnread
+      ? 'Eddy could not read {0} to detect its partitioner, so this tombstone could miss its key.'
+      : 'No known partitioner explains the recent keys of {0}, so this tombstone could miss its key. Export the message, and set its value to null.';
     const goal = 'If you know where the key is stored, {0}.';
     throw new LineError(lost.line, template, topic).withRemedies(
       'unknownPartitioner',

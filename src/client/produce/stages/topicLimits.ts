@@ -11,7 +11,8 @@ import { PackedMessages } from '../send/packedMessages.ts';
 
 export interface TopicLimits {
   readonly maxMessageBytes: number;
-  readonly requiresKey: boolean;
+  /** True for a compacted topic. Undefined if unknown. */
+  readonly requiresKey: boolean | undefined;
   /** Undefined if the topic does not exist yet. */
   readonly partitionCount: number | undefined;
   /** True if the topic does not exist, and the brokers do not create topics automatically. */
@@ -37,7 +38,7 @@ export async function fetchTopicLimits(service: ClusterService, topic: string): 
   const find = (...names: readonly string[]) => configs.find(({ name }) => names.includes(name))?.value;
   return {
     maxMessageBytes: Number(find('max.message.bytes', 'message.max.bytes') ?? Number.POSITIVE_INFINITY),
-    requiresKey: find('cleanup.policy', 'log.cleanup.policy')?.includes('compact') === true,
+    requiresKey: find('cleanup.policy', 'log.cleanup.policy')?.includes('compact'),
     partitionCount,
     mustBeCreated: partitionCount === undefined && find('auto.create.topics.enable') === 'false',
     retentionMs: readRetentionMs(find),

@@ -75,7 +75,7 @@ export async function publish(service: ClusterService, options: PublishOptions):
     keepsPartition: true,
     // The form has already shown this comparison, with fixes.
     comparesShape: false,
-    pendingLimits: loadLimits(options),
+    limits: loadLimits(options),
     produceOptions: { ...options.settings, acks, signal, onRetry: ({ name }) => retries.push(name) },
     maxBatchMessages: chooseBatchMessages(draft.copies),
     onWarning: ({ text }) => warnings.push(text),

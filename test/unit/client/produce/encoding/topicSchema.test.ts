@@ -80,8 +80,19 @@ describe('the schema of new JSON', () => {
   });
 
   it('is not assumed for longs, or for a few framed messages among others', async () => {
-    assert.equal(await publish('other', undefined, { recent: fromHex('0000018b00000001') }), plain);
+    assert.equal(await publish('other', listedRegistry, { recent: fromHex('0000018b00000001') }), plain);
+    assert.equal(await publish('other', undefined, { recent: fromHex('000000000000002a') }), plain);
     assert.equal(await publish('other', undefined, { recent: fromHex(order, plain, plain) }), plain);
+  });
+
+  it('is unknown without a registry if 8 bytes can be a long or have a schema ID', async () => {
+    const recent = fromHex('0000000007a09c01');
+    assert.match(
+      await publish('other', undefined, { recent }),
+      /longs or have schema IDs.*--value-format long/,
+    );
+    const mixed = [...recent, ...fromHex(order)];
+    assert.match(await publish('other', undefined, { recent: mixed }), /messages have schema IDs/);
   });
 
   it('is not applied if the applications send text in spite of the subject', async () => {

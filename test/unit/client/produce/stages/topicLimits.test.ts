@@ -11,7 +11,7 @@ import { encodeBatch } from '../../../../../src/formats/protocol/records.ts';
 
 const noLimits: TopicLimits = {
   maxMessageBytes: Infinity,
-  requiresKey: false,
+  requiresKey: undefined,
   partitionCount: 2,
   mustBeCreated: false,
   retentionMs: undefined,
