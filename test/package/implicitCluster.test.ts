@@ -93,9 +93,9 @@ describe('a command without connection options', () => {
     assert.deepEqual(await readBytes('counts'), { base64: 'AAAAAAGAAQ==' });
   });
 
-  it('omits the schemas of a file if only the brokers are selected', async () => {
+  it("compares the schemas of a file with the cluster's own registry if only the brokers are selected", async () => {
     const line = 'apply --file shop/.eddy/cluster.json';
-    assert.match((await eddy(`${line} --bootstrap-servers ${servers}`)).stdout, /^Note: .*registry/m);
+    assert.match((await eddy(`${line} --bootstrap-servers ${servers}`)).stdout, /^No changes/);
   });
 
   it('keeps a mock registry in exec, and reports a replaced one without its value', async () => {
