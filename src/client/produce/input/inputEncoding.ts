@@ -95,7 +95,7 @@ function readExample(line: Buffer, encoding: TextEncoding): string | undefined {
 }
 
 /**
- * Lines and binary data keep their bytes, so UTF-16 without a byte order mark would be sent in pieces or whole.
+ * Lines and binary data keep their bytes, so UTF-16 without a byte order mark would be sent unconverted.
  * @param evidence must match the text, because other data is often valid in UTF-16 by chance
  * @throws {TextEncodingError} if the start of the input is such text
  */
