@@ -21,7 +21,7 @@ import type { GroupDetail, GroupMember } from '../../client/model.ts';
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
 import { confirm } from '../common/confirm.ts';
-import { parseFormat } from '../common/formats.ts';
+import { parseChoice } from '../common/formats.ts';
 import { getTerminal, printError, type TerminalInfo } from '../common/output.ts';
 import { readDeadLetterNotes } from '../common/readDeadLetterNotes.ts';
 import { describeMissingGroup, suggestGroup } from '../common/suggestGroup.ts';
@@ -79,7 +79,7 @@ export async function groupCommand(args: readonly string[]): Promise<number> {
   const { values } = parsed;
   const [topic, ...otherTopics] = values.topic ?? [];
   if (otherTopics.length > 0) throw new UsageError('group takes one --topic. Run it once per topic');
-  const format = parseFormat(values.format, groupDefinition.options.format);
+  const format = parseChoice('--format', values.format, groupDefinition.options.format);
   const request = { ...values, group: operands[0] ?? '', topic, format };
   const isChange = subcommand !== subcommands.describe;
   return await withCluster({ ...values, isChange, canDelete: isChange }, (service) =>

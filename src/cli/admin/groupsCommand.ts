@@ -6,7 +6,7 @@ import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { GroupDetail } from '../../client/model.ts';
 import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
-import { parseFormat } from '../common/formats.ts';
+import { parseChoice } from '../common/formats.ts';
 import { getTerminal, printError, writeStyled } from '../common/output.ts';
 import { printGroupListNote } from '../common/printListNote.ts';
 import { readDeadLetterNotes } from '../common/readDeadLetterNotes.ts';
@@ -29,7 +29,7 @@ export async function groupsCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseClusterArguments(args, groupsDefinition.options);
   const [name, ...extra] = positionals;
   if (extra.length > 0) throw new UsageError(`groups takes one group; unexpected: ${extra.join(' ')}`);
-  const format = parseFormat(values.format, groupsDefinition.options.format);
+  const format = parseChoice('--format', values.format, groupsDefinition.options.format);
   return await withCluster(values, async (service) => {
     const exists = name === undefined || (await service.groups()).some(({ groupId }) => groupId === name);
     if (!exists) throw new UsageError(await explainUnlistedGroup(service, name));

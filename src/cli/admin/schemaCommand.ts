@@ -7,7 +7,7 @@ import { type RegistryAdmin, RegistryError } from '../../client/schemas/registry
 import { readSchemaFile } from '../../client/schemas/schemaFile.ts';
 import { SchemaError, type SchemaSource } from '../../formats/schema/schema.ts';
 import { parseClusterArguments, withRegistry } from '../common/clusterCommand.ts';
-import { parseFormat } from '../common/formats.ts';
+import { parseChoice } from '../common/formats.ts';
 import { getTerminal, ignoreBrokenPipe, printErrorLines } from '../common/output.ts';
 import { formatTable } from '../common/table.ts';
 import { schemaDefinition } from '../definitions/adminDefinitions.ts';
@@ -36,7 +36,7 @@ export async function schemaCommand(args: readonly string[]): Promise<number> {
   const [subject = '', file = ''] = operands;
   const version =
     values.version === 'latest' ? undefined : parseCount('--version', values.version, maxVersion);
-  const format = parseFormat(values.format, schemaDefinition.options.format);
+  const format = parseChoice('--format', values.format, schemaDefinition.options.format);
   const request: SchemaRequest = { subject, file, version: version ?? 'latest', format };
   const isChange = subcommand === subcommands.register;
   return await withRegistry({ ...values, isChange }, (registry) => subcommand.run(registry, request));

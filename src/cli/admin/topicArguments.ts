@@ -1,7 +1,7 @@
 /** Parses the arguments of the `topic` command. */
 import { UsageError } from '../../base/errors.ts';
 import { type ClusterArguments, parseClusterArguments } from '../common/clusterCommand.ts';
-import { parseFormat } from '../common/formats.ts';
+import { parseChoice } from '../common/formats.ts';
 import { topicDefinition } from '../definitions/adminDefinitions.ts';
 import { type OutputFormat, parseCount, selectSubcommand } from './subcommands.ts';
 
@@ -51,7 +51,7 @@ export function parseTopicArguments(args: readonly string[]): TopicArguments {
     unset,
     all: values.all ?? false,
     yes: values.yes ?? false,
-    format: parseFormat(values.format, topicDefinition.options.format),
+    format: parseChoice('--format', values.format, topicDefinition.options.format),
     cluster: values,
   };
 }

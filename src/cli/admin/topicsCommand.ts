@@ -6,7 +6,7 @@ import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import type { PartitionMessageCount } from '../../cluster/diagnosis/clusterState.ts';
 import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
-import { parseFormat } from '../common/formats.ts';
+import { parseChoice } from '../common/formats.ts';
 import { getTerminal, type TerminalInfo } from '../common/output.ts';
 import { printListNote } from '../common/printListNote.ts';
 import { type Cell, formatCount, formatTable } from '../common/table.ts';
@@ -26,7 +26,7 @@ export async function topicsCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseClusterArguments(args, topicsDefinition.options);
   if (positionals.length > 0)
     throw new UsageError(`topics takes no arguments; unexpected: ${positionals[0]}`);
-  const format = parseFormat(values.format, topicsDefinition.options.format);
+  const format = parseChoice('--format', values.format, topicsDefinition.options.format);
   return await withCluster(values, async (service) => {
     const cluster = await service.metadata();
     const userTopics = cluster.topics

@@ -24,7 +24,7 @@ import {
 import { checkSeeds, SeedError, type SeedTarget, seedCluster } from '../../services/project/seedCluster.ts';
 import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
 import { confirm } from '../common/confirm.ts';
-import { parseFormat } from '../common/formats.ts';
+import { parseChoice } from '../common/formats.ts';
 import { ignoreBrokenPipe, printError, writeStdout } from '../common/output.ts';
 import { applyDefinition } from '../definitions/projectDefinitions.ts';
 import { getLocalAddresses } from './localAddresses.ts';
@@ -37,7 +37,7 @@ export async function applyCommand(args: readonly string[]): Promise<number> {
   if (positionals.length > 0)
     throw new UsageError(`unexpected argument: ${positionals[0]}. To select a cluster file, use --file FILE`);
   if (values.env !== undefined && !values.seed) throw new UsageError('--env requires --seed');
-  const isJson = parseFormat(values.format, options.format) === 'json';
+  const isJson = parseChoice('--format', values.format, options.format) === 'json';
   const path = values.file ?? (await findClusterFile(process.cwd()));
   if (path === undefined)
     throw new UsageError(`no ${clusterFilePath} in this folder or above it. Create one, or use --file FILE`);

@@ -6,11 +6,6 @@ interface WithChoices<Choice> {
 }
 
 /** @throws {UsageError} */
-export function parseFormat<Format>(text: string, option: WithChoices<Format>): Format {
-  return parseChoice('--format', text, option);
-}
-
-/** @throws {UsageError} */
 export function parseChoice<Choice>(option: string, text: string, { choices }: WithChoices<Choice>): Choice {
   const choice = choices.find((candidate) => candidate === text);
   if (choice !== undefined) return choice;

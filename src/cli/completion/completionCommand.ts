@@ -3,7 +3,7 @@
 import { UsageError } from '../../base/errors.ts';
 import { parseOptions } from '../../base/process/parseOptions.ts';
 import { printResult } from '../admin/subcommands.ts';
-import { parseFormat } from '../common/formats.ts';
+import { parseChoice } from '../common/formats.ts';
 import { completionDefinition } from '../definitions/toolDefinitions.ts';
 import { commandDefinitions } from '../help/help.ts';
 import { toCompletion } from './completionTable.ts';
@@ -15,7 +15,7 @@ export async function completionCommand(args: readonly string[]): Promise<number
     allowPositionals: true,
     options: completionDefinition.options,
   });
-  const format = parseFormat(values.format, completionDefinition.options.format);
+  const format = parseChoice('--format', values.format, completionDefinition.options.format);
   const shell = positionals.join(' ');
   const generate = shellScripts.get(shell);
   // The JSON is the same for all shells, so it does not need one.

@@ -31,7 +31,7 @@ import { formatFinding } from '../../services/savedClusters/formatFinding.ts';
 import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
 import { parseDurationOption } from '../common/durationOption.ts';
 import { formatFindingText, locateFindings } from '../common/findingText.ts';
-import { parseFormat } from '../common/formats.ts';
+import { parseChoice } from '../common/formats.ts';
 import { describeFindingCommands } from '../common/messageCommands.ts';
 import { openTerminalNames } from '../common/openTerminalNames.ts';
 import { ignoreBrokenPipe, printError, writeStdout } from '../common/output.ts';
@@ -50,7 +50,7 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
   ignoreBrokenPipe();
   const { values, positionals } = parseClusterArguments(args, options);
   if (positionals.length > 0) throw new UsageError(`unexpected argument: ${positionals[0]}`);
-  const format = parseFormat(values.format, options.format);
+  const format = parseChoice('--format', values.format, options.format);
   const durationMs =
     values.duration === undefined ? undefined : parseDurationOption('--duration', values.duration);
   const path = values.file ?? (await findClusterFile(process.cwd()));

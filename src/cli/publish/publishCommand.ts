@@ -39,7 +39,7 @@ import { isUnreachable, parseClusterArguments, withCluster } from '../common/clu
 import { appendFlags, commandLineOptions } from '../common/commandLineOptions.ts';
 import { parseDurationOption } from '../common/durationOption.ts';
 import { consoleInputHint, isEditorConsole } from '../common/editorConsole.ts';
-import { parseChoice, parseFormat } from '../common/formats.ts';
+import { parseChoice } from '../common/formats.ts';
 import { limitYoungGeneration } from '../common/limitYoungGeneration.ts';
 import { ignoreBrokenPipe, printError, writeStdout } from '../common/output.ts';
 import { parseSendChoices, printSendWarning } from '../common/sendOptions.ts';
@@ -86,7 +86,8 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   const keepsPartition = values['keep-partition'] || overrides.partition !== undefined;
   const sendChoices = parseSendChoices(values);
   const query = { topic, file: file === '-' ? undefined : file, ...sendChoices };
-  const format = values.format === undefined ? undefined : parseFormat(values.format, options.format);
+  const format =
+    values.format === undefined ? undefined : parseChoice('--format', values.format, options.format);
   const encoding = values.encoding === undefined ? undefined : parseEncoding(values.encoding);
   const separator = parseSeparatorOption(values);
   const defaultTimestamp = values['reset-retries'] ? 'now' : 'keep';

@@ -11,7 +11,7 @@ import type { RecordTest } from '../../formats/messages/filter/filter.ts';
 import { compileFilter, type MessageFilter } from '../../formats/messages/filter/filter.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
 import { type ClusterArguments, parseClusterArguments } from '../common/clusterCommand.ts';
-import { parseFormat } from '../common/formats.ts';
+import { parseChoice } from '../common/formats.ts';
 import { readDefinition } from '../definitions/readDefinitions.ts';
 import { parseFormatOption, parseHeaderFormats } from './formatOptions.ts';
 
@@ -83,7 +83,7 @@ export function parseReadArguments(args: readonly string[], now: number): ReadAr
     uncommitted: values.uncommitted === true,
     deliveries: values.deliveries === true,
     latestPerKey: values['latest-per-key'] === true,
-    format: parseFormat(values.format, options.format),
+    format: parseChoice('--format', values.format, options.format),
     raw: values.raw === true,
     schemas: { key: parseSide('key'), value: parseSide('value') },
     headerFormats: parseHeaderFormats(values['header-format'] ?? []),

@@ -3,7 +3,7 @@
 import { UsageError } from '../../base/errors.ts';
 import { maxTraceValueLength, type TraceOrigin, type TraceRequest } from '../../client/trace/traceValue.ts';
 import { type ClusterArguments, parseClusterArguments } from '../common/clusterCommand.ts';
-import { parseFormat } from '../common/formats.ts';
+import { parseChoice } from '../common/formats.ts';
 import { traceDefinition } from '../definitions/readDefinitions.ts';
 import { parseCount } from '../read/readArguments.ts';
 
@@ -42,6 +42,6 @@ export function parseTraceArguments(args: readonly string[]): TraceArguments {
     request: { value, origin: origins[0], originTopic, topics: values.topic },
     maxMessages: maxScan === undefined ? undefined : parseCount('--max-scan', maxScan),
     deliveries: values.deliveries === true,
-    format: parseFormat(values.format, options.format),
+    format: parseChoice('--format', values.format, options.format),
   };
 }

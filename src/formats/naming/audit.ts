@@ -2,7 +2,6 @@
  * Audits all topic names of a cluster. Each name is checked against the naming rules and compared with the
  * other names. The audit runs in small steps, so the caller can stay responsive even with ten thousand names.
  */
-import { addTo } from '../../base/collections/multimap.ts';
 import type { NameVerdict } from './check.ts';
 import { type LintConfig, type NameEvaluation, NameLinter } from './nameLinter.ts';
 import type { NamingPolicy } from './policy.ts';
@@ -91,11 +90,7 @@ function groupNames(
   names: readonly string[],
   toKey: (name: string) => string,
 ): readonly (readonly string[])[] {
-  const groups = new Map<string, string[]>();
-  for (const name of names) {
-    const key = toKey(name);
-    addTo(groups, key, name);
-  }
+  const groups = Map.groupBy(names, (name) => toKey(name));
   return [...groups.values()].filter(({ length }) => length > 1);
 }
 

@@ -60,12 +60,8 @@ export class PublisherMatcher {
 
   match(publishers: readonly FlowPublisher[]): ReadonlyMap<FlowPublisher, Owner> {
     const byId = new Map(publishers.map((publisher) => [publisher, this.#findOwner(publisher)]));
-    const byTopic = new Map<string | undefined, FlowPublisher[]>();
-    const byClientId = new Map<string, FlowPublisher[]>();
-    for (const publisher of publishers) {
-      addTo(byTopic, publisher.topic, publisher);
-      addTo(byClientId, publisher.clientId, publisher);
-    }
+    const byTopic = Map.groupBy(publishers, ({ topic }) => topic);
+    const byClientId = Map.groupBy(publishers, ({ clientId }) => clientId);
     const infer = (publisher: FlowPublisher): Owner | undefined => {
       const service = this.#findOnlyWriter(publisher, byClientId.get(publisher.clientId) ?? []);
       if (service === undefined) return undefined;

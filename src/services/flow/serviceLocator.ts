@@ -1,5 +1,4 @@
 /** Finds the service of the workspace that a program runs. */
-import { addTo } from '../../base/collections/multimap.ts';
 import type { FlowInput } from './flowInput.ts';
 import { toServicePath } from './memory/observation.ts';
 import { findOnly } from './owner.ts';
@@ -23,9 +22,8 @@ export class ServiceLocator {
 
   constructor({ services = [], locations, denials = [] }: FlowInput) {
     this.#deniedPaths = denials.filter((denial) => denial.kind === 'service').map(toServicePath);
-    const byService = new Map<string, FlowInput['locations'][number][]>();
-    for (const location of locations)
-      if (location.act !== 'named') addTo(byService, location.service, location);
+    const uses = locations.filter(({ act }) => act !== 'named');
+    const byService = Map.groupBy(uses, ({ service }) => service);
     this.#services = services
       .map(({ name, root, folder, mainClasses = [] }) => ({
         name,

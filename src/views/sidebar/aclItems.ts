@@ -1,6 +1,5 @@
 /** Builds the ACL rows: one for each resource, with the allowed and denied principals below it. */
 
-import { addTo } from '../../base/collections/multimap.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { AclResource, AclRule } from '../../client/adminService.ts';
 import { KafkaError } from '../../client/errors.ts';
@@ -65,11 +64,7 @@ function resourceNode(resource: AclResource, l10n: FormattingLocalizer): TreeNod
   const label = isPrefix ? `${name}*` : name;
   const { typeLabel, icon } = describeResourceType(resource, l10n);
   // Rules that differ only in their operation share one row.
-  const rulesByPrincipal = new Map<string, AclRule[]>();
-  for (const rule of rules) {
-    const key = `${rule.principal} ${rule.host} ${rule.isDenied}`;
-    addTo(rulesByPrincipal, key, rule);
-  }
+  const rulesByPrincipal = Map.groupBy(rules, (rule) => `${rule.principal} ${rule.host} ${rule.isDenied}`);
   return {
     id,
     target: {},

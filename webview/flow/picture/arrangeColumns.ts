@@ -72,12 +72,8 @@ export function findBackEdges(
   nodes: readonly LayoutNode[],
   edges: readonly LayoutEdge[],
 ): ReadonlySet<LayoutEdge> {
-  const outgoing = new Map<string, LayoutEdge[]>();
-  const incoming = new Map<string, LayoutEdge[]>();
-  for (const edge of edges) {
-    outgoing.set(edge.from, [...(outgoing.get(edge.from) ?? []), edge]);
-    incoming.set(edge.to, [...(incoming.get(edge.to) ?? []), edge]);
-  }
+  const outgoing = Map.groupBy(edges, ({ from }) => from);
+  const incoming = Map.groupBy(edges, ({ to }) => to);
   const isSource = (id: string): boolean => !incoming.has(id);
   const isEntry = ({ id }: LayoutNode): boolean =>
     isSource(id) &&

@@ -106,12 +106,8 @@ export function topicLocations(
 export function buildTopicMap<Location extends ServiceLocation>(
   locations: readonly Location[],
 ): readonly MappedTopic<Location>[] {
-  const byName = new Map<string, Location[]>();
-  for (const location of locations) {
-    const topicUses = byName.get(location.name) ?? [];
-    topicUses.push(location);
-    if (location.name !== '') byName.set(location.name, topicUses);
-  }
+  const known = locations.filter(({ name }) => name !== '');
+  const byName = Map.groupBy(known, ({ name }) => name);
   return [...byName]
     .map(([name, topicUses]) => createMappedTopic(name, topicUses))
     .sort((a, b) => (a.name < b.name ? -1 : 1));

@@ -82,9 +82,8 @@ function listChildren(node: ConfigNode): SettingChildren<ConfigNode> | undefined
 
 /** Adds each list of scalars under its own key, separated by commas. */
 function joinLists(document: Map<string, Setting>): SettingsDocument {
-  const lists = new Map<string, Setting[]>();
-  for (const item of document.values())
-    if (/\.\d+$/.test(item.key)) addTo(lists, item.key.replace(/\.\d+$/, ''), item);
+  const listItems = [...document.values()].filter(({ key }) => /\.\d+$/.test(key));
+  const lists = Map.groupBy(listItems, ({ key }) => key.replace(/\.\d+$/, ''));
   for (const [key, items] of lists) {
     const texts = items.map(({ text }) => text);
     const text = texts.includes(undefined) ? undefined : hideSecret(key, texts.join(','));

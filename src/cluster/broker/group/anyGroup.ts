@@ -1,5 +1,7 @@
 /** Functions that find, remove and restore a group of any type. */
 
+import { errorCodes } from '../../../formats/protocol/errors.ts';
+import { ApiError } from '../controller/apiError.ts';
 import type { ClassicGroup } from './classicGroup.ts';
 import type { ConsumerGroup } from './consumer/consumerGroup.ts';
 import { type CoordinatorRecord, isWritten } from './coordinatorLog.ts';
@@ -14,6 +16,14 @@ type ModernGroup = ConsumerGroup | ShareGroup | StreamsGroup;
 
 export function findGroup(shard: ShardState, groupId: string): AnyGroup | undefined {
   return shard.groups.get(groupId) ?? findModernGroup(shard, groupId);
+}
+
+export function groupNotFound(shard: ShardState, groupId: string, type: 'Consumer' | 'Streams'): ApiError {
+  const hasOtherType = findGroup(shard, groupId) !== undefined;
+  const message = hasOtherType
+    ? `Group ${groupId} is not a ${type.toLowerCase()} group.`
+    : `${type} group ${groupId} not found.`;
+  return new ApiError(errorCodes.GROUP_ID_NOT_FOUND, message);
 }
 
 export function allGroups(shard: ShardState): readonly AnyGroup[] {

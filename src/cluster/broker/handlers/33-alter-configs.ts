@@ -6,8 +6,7 @@ import { alterConfigsApi } from '../../../formats/protocol/messages/alterConfigs
 import type { Decoded } from '../../../formats/protocol/schema.ts';
 import { alterConfigs as decide } from '../controller/configChanges.ts';
 import { setOperation } from '../controller/configOperation.ts';
-import { configResourceAcl } from '../security/requiredAcls.ts';
-import { alterConfigsErrorResponse, alterConfigsHandler } from './alterConfigsHandler.ts';
+import { alterConfigsAcls, alterConfigsErrorResponse, alterConfigsHandler } from './alterConfigsHandler.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 type Resource = Decoded<typeof alterConfigsApi.request>['resources'][number];
@@ -15,15 +14,7 @@ type Resource = Decoded<typeof alterConfigsApi.request>['resources'][number];
 export const alterConfigs = alterConfigsHandler(
   controllerHandler({
     api: alterConfigsApi,
-    acls: {
-      items: [
-        {
-          requestField: 'resources',
-          responseField: 'responses',
-          required: (resource) => configResourceAcl('alterConfigs', resource),
-        },
-      ],
-    },
+    acls: alterConfigsAcls,
     forClients: true,
     decide,
     failed: alterConfigsErrorResponse,

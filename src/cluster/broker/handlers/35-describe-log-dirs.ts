@@ -35,11 +35,7 @@ function describeDirectory(broker: Broker, partitions: readonly Partition[]): Di
   const usableBytes = broker.limit.getRoomBytes();
   const limitBytes = broker.limit.capacityBytes;
   const isLimited = limitBytes < Number.POSITIVE_INFINITY;
-  const byTopic = new Map<string, Partition[]>();
-  for (const partition of partitions) {
-    const { name } = partition.topic;
-    byTopic.set(name, [...(byTopic.get(name) ?? []), partition]);
-  }
+  const byTopic = Map.groupBy(partitions, ({ topic }) => topic.name);
   return {
     errorCode: errorCodes.NONE,
     logDir: broker.logDir,

@@ -2,8 +2,7 @@
 import { incrementalAlterConfigsApi } from '../../../formats/protocol/messages/incrementalAlterConfigs.ts';
 import type { Decoded } from '../../../formats/protocol/schema.ts';
 import { incrementalAlterConfigs as decide } from '../controller/configChanges.ts';
-import { configResourceAcl } from '../security/requiredAcls.ts';
-import { alterConfigsErrorResponse, alterConfigsHandler } from './alterConfigsHandler.ts';
+import { alterConfigsAcls, alterConfigsErrorResponse, alterConfigsHandler } from './alterConfigsHandler.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 type Resource = Decoded<typeof incrementalAlterConfigsApi.request>['resources'][number];
@@ -11,15 +10,7 @@ type Resource = Decoded<typeof incrementalAlterConfigsApi.request>['resources'][
 export const incrementalAlterConfigs = alterConfigsHandler(
   controllerHandler({
     api: incrementalAlterConfigsApi,
-    acls: {
-      items: [
-        {
-          requestField: 'resources',
-          responseField: 'responses',
-          required: (resource) => configResourceAcl('alterConfigs', resource),
-        },
-      ],
-    },
+    acls: alterConfigsAcls,
     forClients: true,
     decide,
     failed: alterConfigsErrorResponse,

@@ -7,6 +7,7 @@ import type { alterConfigsApi } from '../../../formats/protocol/messages/alterCo
 import type { Api, Encodable } from '../../../formats/protocol/schema.ts';
 import { type ResourceChange, validateConfigChanges } from '../config/alterConfigsChecks.ts';
 import { loggerResource } from '../controller/metadataImage.ts';
+import { configResourceAcl } from '../security/requiredAcls.ts';
 import type { Handler } from './handler.ts';
 
 type Response = Encodable<typeof alterConfigsApi.response>;
@@ -15,6 +16,16 @@ interface Resource {
   readonly resourceType: number;
   readonly resourceName: string;
 }
+
+export const alterConfigsAcls = {
+  items: [
+    {
+      requestField: 'resources',
+      responseField: 'responses',
+      required: (resource: Resource) => configResourceAcl('alterConfigs', resource),
+    },
+  ],
+} as const;
 
 /**
  * @param forwardingHandler the handler that runs the request on the controller

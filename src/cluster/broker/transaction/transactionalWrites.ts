@@ -137,10 +137,8 @@ export class TransactionalWrites {
 }
 
 function groupByTopic(partitions: readonly Partition[]): { name: string; partitions: number[] }[] {
-  const byName = new Map<string, number[]>();
-  for (const { topic, index } of partitions)
-    byName.set(topic.name, [...(byName.get(topic.name) ?? []), index]);
-  return [...byName].map(([name, indexes]) => ({ name, partitions: indexes }));
+  const byName = Map.groupBy(partitions, ({ topic }) => topic.name);
+  return [...byName].map(([name, group]) => ({ name, partitions: group.map(({ index }) => index) }));
 }
 
 function readErrors(response: Response | undefined): ReadonlyMap<string, number> {

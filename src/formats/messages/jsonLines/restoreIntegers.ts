@@ -3,6 +3,7 @@
  * importer may not have the schema, so the originals are searched in the exported bytes, in each integer
  * encoding of the supported formats.
  */
+import { addTo } from '../../../base/collections/multimap.ts';
 import { asBuffer } from '../bytes.ts';
 
 export interface RestoredJson {
@@ -56,9 +57,7 @@ function findOriginals(bytes: Buffer, rounded: readonly number[]): ReadonlyMap<n
   const add = (integer: bigint | string): void => {
     const number = Number(integer);
     if (!numbers.has(number)) return;
-    const texts = originals.get(number) ?? [];
-    texts.push(String(integer));
-    originals.set(number, texts);
+    addTo(originals, number, String(integer));
   };
   const addBothSigns = (unsigned: bigint): void => {
     add(unsigned);

@@ -3,7 +3,6 @@
  * treat it as a duplicate. References such as `customerId` stay, because a consumer may look them up.
  */
 
-import { addTo } from '../../../base/collections/multimap.ts';
 import { escapeTemplate } from '../../kafkaFile/literal.ts';
 import type { HeaderText, ProducerText } from '../../kafkaFile/producerText.ts';
 import type { MessageText } from '../../kafkaFile/variables/scope.ts';
@@ -38,13 +37,9 @@ export function pickExampleRecord<Received extends ReceivedRecord>(
   records: readonly Received[],
 ): Received | undefined {
   const withValue = records.filter(({ value }) => value !== null);
-  const groups = new Map<string, Received[]>();
-  for (const record of withValue.length > 0 ? withValue : records)
-    addTo(
-      groups,
-      [getEncoding(record, 'key'), getEncoding(record, 'value'), record.headers.length > 0].join(),
-      record,
-    );
+  const groups = Map.groupBy(withValue.length > 0 ? withValue : records, (record) =>
+    [getEncoding(record, 'key'), getEncoding(record, 'value'), record.headers.length > 0].join(),
+  );
   const [largest = []] = [...groups.values()].sort((left, right) => right.length - left.length);
   const [newest] = largest;
   const hasNewestKey = ({ key, decoded }: Received): boolean =>

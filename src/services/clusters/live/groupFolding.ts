@@ -1,5 +1,4 @@
 /** Decides which groups all views fold into the row of stopped temporary groups. */
-import { addTo } from '../../../base/collections/multimap.ts';
 import { hasAbsentConsumer } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../../../cluster/diagnosis/progress/needsAttention.ts';
 import { removeFailureSuffix } from '../../../formats/naming/derivedTopics.ts';
@@ -45,9 +44,8 @@ export class GroupFolding {
 
 /** A generated ID without a similar one can belong to a lasting group, such as that of a tenant. */
 function listRepeatedRuns(groups: readonly PolledGroup[]): readonly PolledGroup[] {
-  const byFixedPart = new Map<string, PolledGroup[]>();
-  for (const group of groups)
-    if (isTemporaryGroupId(group.groupId)) addTo(byFixedPart, getFixedPart(group.groupId), group);
+  const temporary = groups.filter(({ groupId }) => isTemporaryGroupId(groupId));
+  const byFixedPart = Map.groupBy(temporary, ({ groupId }) => getFixedPart(groupId));
   return [...byFixedPart.values()].filter((runs) => runs.length > 1).flat();
 }
 

@@ -57,11 +57,8 @@ export class RowExcerpts {
   }
 
   #markAmbiguous(excerpts: readonly Excerpt[]): void {
-    const groups = new Map<string, Excerpt[]>();
-    for (const excerpt of excerpts) {
-      const appearance = this.#appearances.get(excerpt);
-      if (appearance !== undefined) groups.set(appearance, [...(groups.get(appearance) ?? []), excerpt]);
-    }
+    const shown = excerpts.filter((excerpt) => this.#appearances.has(excerpt));
+    const groups = Map.groupBy(shown, (excerpt) => this.#appearances.get(excerpt));
     for (const group of groups.values()) {
       if (group.every(({ before }) => before === group[0]?.before)) continue;
       for (const excerpt of group) this.#ambiguous.add(excerpt);

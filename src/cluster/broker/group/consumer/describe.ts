@@ -2,15 +2,16 @@
  * Handles ConsumerGroupDescribe, versions 0 and 1, which returns the current and the target assignment of
  * each member.
  */
+
 import { errorCodes } from '../../../../formats/protocol/errors.ts';
 import { operationsOmitted } from '../../security/permissions.ts';
+import { groupNotFound } from '../anyGroup.ts';
 import { allGroupOperations } from '../describeGroups.ts';
 import { describedModernGroupError } from '../errorResponses.ts';
 import type { DescribedConsumerGroup } from '../messageTypes.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
 import type { ConsumerGroup } from './consumerGroup.ts';
 import { type ConsumerMember, isClassicMember } from './member.ts';
-import { consumerGroupNotFound } from './membership.ts';
 import { groupByNamedTopic } from './partitions.ts';
 import { preferredAssignorName } from './targetAssignment.ts';
 
@@ -24,7 +25,7 @@ export function describeConsumerGroup(
 ): DescribedConsumerGroup {
   const group = shard.consumerGroups.get(groupId);
   if (group === undefined) {
-    const { code, message } = consumerGroupNotFound(shard, groupId);
+    const { code, message } = groupNotFound(shard, groupId, 'Consumer');
     return describedModernGroupError(code, groupId, message);
   }
   return {

@@ -2,6 +2,8 @@
  * Handles the heartbeat that a member sends to leave a consumer group. A static member can leave temporarily
  * and keep its partitions.
  */
+
+import { groupNotFound } from '../anyGroup.ts';
 import { toCoordinatorError } from '../errorResponses.ts';
 import { checkInstanceId, staticLeaveEpoch, unknownMemberError } from '../memberChecks.ts';
 import type { Respond } from '../messageTypes.ts';
@@ -9,7 +11,6 @@ import type { ShardState } from '../shardState.ts';
 import { ConsumerGroupChange, commitConsumerGroupChange } from './consumerGroupChange.ts';
 import type { ConsumerHeartbeatRequest, ConsumerHeartbeatResponse } from './heartbeat.ts';
 import { emptyAssignment } from './member.ts';
-import { consumerGroupNotFound } from './membership.ts';
 import { consumerTimers, removeConsumerMembers } from './timeouts.ts';
 
 /** @throws GROUP_ID_NOT_FOUND, UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID */
@@ -20,7 +21,7 @@ export function handleConsumerLeave(
 ): void {
   const { groupId, memberId, memberEpoch, instanceId } = request;
   const group = shard.consumerGroups.get(groupId);
-  if (group === undefined) throw consumerGroupNotFound(shard, groupId);
+  if (group === undefined) throw groupNotFound(shard, groupId, 'Consumer');
   const member = instanceId === null ? group.members.get(memberId) : group.staticMember(instanceId);
   if (member === undefined) throw unknownMemberError(groupId, request);
   checkInstanceId(member, request);

@@ -1,7 +1,7 @@
 /** Finds or creates the consumer group and the member that a request refers to. */
 import { errorCodes } from '../../../../formats/protocol/errors.ts';
 import { ApiError } from '../../controller/apiError.ts';
-import { findGroup, groupTombstones } from '../anyGroup.ts';
+import { findGroup, groupNotFound, groupTombstones } from '../anyGroup.ts';
 import {
   checkInstanceId,
   checkMemberEpoch,
@@ -51,15 +51,7 @@ export function getOrCreateConsumerGroup(
       ? new ConsumerGroupChange(new ConsumerGroup(groupId), groupTombstones(otherGroup))
       : upgradeClassicGroup(shard, otherGroup);
   }
-  throw consumerGroupNotFound(shard, groupId);
-}
-
-export function consumerGroupNotFound(shard: ShardState, groupId: string): ApiError {
-  const hasOtherType = findGroup(shard, groupId) !== undefined;
-  const message = hasOtherType
-    ? `Group ${groupId} is not a consumer group.`
-    : `Consumer group ${groupId} not found.`;
-  return new ApiError(errorCodes.GROUP_ID_NOT_FOUND, message);
+  throw groupNotFound(shard, groupId, 'Consumer');
 }
 
 /**

@@ -2,15 +2,16 @@
  * Handles StreamsGroupDescribe, versions 0 and 1, which returns the topology and the current and target
  * assignment of each member.
  */
+
 import { errorCodes } from '../../../../formats/protocol/errors.ts';
 import type { streamsGroupDescribeApi } from '../../../../formats/protocol/messages/streamsGroupDescribe.ts';
 import type { Encodable } from '../../../../formats/protocol/schema.ts';
 import { operationsOmitted } from '../../security/permissions.ts';
+import { groupNotFound } from '../anyGroup.ts';
 import { allGroupOperations } from '../describeGroups.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
 import { configureTopology } from './configuredTopology.ts';
 import type { StreamsMember } from './member.ts';
-import { streamsGroupNotFound } from './membership.ts';
 import type { Topology } from './records.ts';
 import { stickyAssignorName } from './stickyAssignor.ts';
 import type { StreamsGroup } from './streamsGroup.ts';
@@ -39,7 +40,7 @@ export function describeStreamsGroup(
 ): DescribedStreamsGroup {
   const group = shard.streamsGroups.get(groupId);
   if (group === undefined) {
-    const { code, message } = streamsGroupNotFound(shard, groupId);
+    const { code, message } = groupNotFound(shard, groupId, 'Streams');
     return streamsGroupError(code, groupId, message);
   }
   const { notRequested, notStored } = descriptionStatus;

@@ -2,6 +2,8 @@
  * Handles the heartbeat that a member sends to leave a streams group. A static member can leave temporarily
  * and keep its tasks.
  */
+
+import { groupNotFound } from '../anyGroup.ts';
 import { toCoordinatorError } from '../errorResponses.ts';
 import { checkInstanceId, staticLeaveEpoch, unknownMemberError } from '../memberChecks.ts';
 import type { Respond } from '../messageTypes.ts';
@@ -11,7 +13,6 @@ import {
   type StreamsHeartbeatResponse,
   streamsHeartbeatError,
 } from './heartbeat.ts';
-import { streamsGroupNotFound } from './membership.ts';
 import { commitStreamsGroupChange, StreamsGroupChange } from './streamsGroupChange.ts';
 import { noAssignedTasks } from './tasks.ts';
 import { removeStreamsMember, streamsTimers } from './timeouts.ts';
@@ -24,7 +25,7 @@ export function handleStreamsLeave(
 ): void {
   const { groupId, memberId, memberEpoch, instanceId, shutdownApplication } = request;
   const group = shard.streamsGroups.get(groupId);
-  if (group === undefined) throw streamsGroupNotFound(shard, groupId);
+  if (group === undefined) throw groupNotFound(shard, groupId, 'Streams');
   if (shutdownApplication) group.inMemoryState.shutdownRequestedBy ??= memberId;
   const member = instanceId === null ? group.members.get(memberId) : group.staticMember(instanceId);
   if (member === undefined) throw unknownMemberError(groupId, request);

@@ -1,7 +1,7 @@
 /** Finds or creates the streams group and the member that a heartbeat refers to. */
 import { errorCodes } from '../../../../formats/protocol/errors.ts';
 import { ApiError } from '../../controller/apiError.ts';
-import { findGroup, groupTombstones } from '../anyGroup.ts';
+import { findGroup, groupNotFound, groupTombstones } from '../anyGroup.ts';
 import {
   checkInstanceId,
   checkMemberEpoch,
@@ -35,15 +35,7 @@ export function getOrCreateStreamsGroup(
   if (memberEpoch === 0 && existing?.kind === 'classic' && existing.state === 'Empty') {
     return new StreamsGroupChange(new StreamsGroup(groupId), groupTombstones(existing));
   }
-  throw streamsGroupNotFound(shard, groupId);
-}
-
-export function streamsGroupNotFound(shard: ShardState, groupId: string): ApiError {
-  const hasOtherType = findGroup(shard, groupId) !== undefined;
-  const message = hasOtherType
-    ? `Group ${groupId} is not a streams group.`
-    : `Streams group ${groupId} not found.`;
-  return new ApiError(errorCodes.GROUP_ID_NOT_FOUND, message);
+  throw groupNotFound(shard, groupId, 'Streams');
 }
 
 /**
