@@ -46,8 +46,8 @@ export async function isOneValue(
   }
   if (formatOfName(fileName ?? '') === 'text' || !(await mayStartBinaryValue(input))) return false;
   const bytes = await input.peekAll();
-  // Short binary data can contain one ASCII character of UTF-16 by chance.
-  rejectUtf16(bytes, /\n.|[\n -~].*[\n -~]/);
+  // Each null of Avro resembles one character of UTF-16, so only a run of letters counts.
+  rejectUtf16(bytes, /[\n -\u06ff]{3}/);
   // MessagePack and Protobuf with only strings have no control characters.
   if (isLikelyMessagePack(bytes) || (bytes[0] === lineFeed && readRawFields(bytes) !== undefined))
     return true;

@@ -162,6 +162,18 @@ describe('a message file in a legacy encoding', () => {
     assert.ok(readings.includes('utf16le 의자 선반'), readings.join());
   });
 
+  it('does not take Avro with null fields or Protobuf with an empty text for UTF-16', async () => {
+    const records = ['\n\0\x12\x05hello'];
+    for (const id of ['order-4', 'order-42', 'order-421'])
+      for (const name of ['Ann', 'Anna', 'Annette']) {
+        const fields = [id, name, 'EUR'].map((text) => String.fromCharCode(2 * text.length) + text);
+        records.push(fields.join('\0'));
+      }
+    for (const record of records)
+      for (const options of [{}, { fileName: 'a.dat' }])
+        assert.deepEqual((await read([Buffer.from(record)], options)).values, [record]);
+  });
+
   it('does not take a log or binary data with a few zero bytes for UTF-16', async () => {
     const log = await read([Buffer.from('got id=12\nsent it to \0 the shop\n')], { fileName: 'a.log' });
     assert.deepEqual(log.values, ['got id=12', 'sent it to \0 the shop']);
