@@ -96,20 +96,16 @@ start --no-file --topic loans:1
 eddy fault stop 1 > /dev/null
 eddy topics | cut -f 1
 
-## fill a topic with unlimited retention
+## write more than the memory limit
 start_empty --memory-limit 16
-perl -e 'print "x" x 10_000, "\n" for 1..3000' | eddy publish loans > /dev/null
-
-## report a trimmed topic
-start_empty --memory-limit 16 --set log.retention.ms=604800000
 perl -e 'print "x" x 10_000, "\n" for 1..3000' | eddy publish loans
-eddy status --format json | jq -c '.memory.trimmedTopics[] | .droppedBytes |= type'
+eddy read loans | wc -l
 eddy doctor --format json
 
 ## report rejected writes
-start_empty --memory-limit 16 --set log.cleanup.policy=compact
+start_empty --memory-limit 16 --disk-limit 0
 jq -nc 'range(3000) | {key: tostring, value: ("x" * 10000)}' | eddy publish loans > /dev/null
-eddy status --format json | jq -c '.memory | {refusing, trimmedTopics, rejectionReasons: (.rejectionReasons | map(type))}'
+eddy status --format json | jq -c '.memory | {refusing, rejectionReasons: (.rejectionReasons | map(type))}'
 
 ## publish a message above 16 MiB
 start_empty --set message.max.bytes=20000000
