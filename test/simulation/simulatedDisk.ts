@@ -162,6 +162,7 @@ export class SimulatedDisk {
             files.set(to + name.slice(from.length), file);
           }
         }),
+      requireFlush: () => {},
       sync: () => {
         if (generation === this.#generation) this.#syncAll();
       },

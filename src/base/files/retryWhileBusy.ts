@@ -10,12 +10,19 @@ import { errorCode } from '../errors.ts';
 const busyCodes = new Set<unknown>(['EPERM', 'EBUSY', 'EACCES', 'ENOTEMPTY']);
 const delayMs = 50;
 const windowsTimeoutMs = 10_000;
+/** VS Code waits as long for its own files. */
+const windowsWriteTimeoutMs = 60_000;
 /** The timeout where the error is probably permanent, or where the wait blocks the thread. */
 const shortTimeoutMs = 1_000;
 
 /** Returns the timeout for an operation whose failure is worse than a long wait. */
 export function busyTimeoutMs(): number {
   return process.platform === 'win32' ? windowsTimeoutMs : shortTimeoutMs;
+}
+
+/** Returns the timeout for an asynchronous change of a file, whose failure can stop a cluster. */
+export function busyWriteTimeoutMs(): number {
+  return process.platform === 'win32' ? windowsWriteTimeoutMs : shortTimeoutMs;
 }
 
 export function isBusyError(error: unknown): boolean {
@@ -26,8 +33,10 @@ export function isBusyError(error: unknown): boolean {
  * @param operation must be safe to repeat after it has failed
  * @throws the last error after the timeout
  */
-export function retryWhileBusy<Result>(operation: () => Result | Promise<Result>): Promise<Result> {
-  const timeoutMs = busyTimeoutMs();
+export function retryWhileBusy<Result>(
+  operation: () => Result | Promise<Result>,
+  timeoutMs = busyTimeoutMs(),
+): Promise<Result> {
   const { signal } = new AbortController();
   return retry(async () => await operation(), { signal, delayMs, timeoutMs, isRetriable: isBusyError });
 }

@@ -81,6 +81,7 @@ function createCollectingStorage(files: Map<string, Buffer>): Storage {
   };
   return {
     replace: (path, bytes) => files.set(path, bytes),
+    requireFlush: () => {},
     sync: () => {},
     append: unsupported,
     truncate: unsupported,

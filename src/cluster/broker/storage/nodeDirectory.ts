@@ -134,7 +134,7 @@ export class NodeDirectory implements SnapshotFiles {
   saveCleanShutdown(brokerEpoch: number | undefined): void {
     if (brokerEpoch === undefined) {
       this.#storage.remove(cleanShutdownName);
-      this.#storage.sync();
+      this.#storage.sync('names');
     } else {
       this.#storage.sync();
       this.#storage.replace(cleanShutdownName, writeCleanShutdown(brokerEpoch));

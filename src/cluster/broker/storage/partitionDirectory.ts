@@ -95,6 +95,8 @@ export class PartitionDirectory implements LogFiles {
 
   startMoved(logStartOffset: number, segments: readonly LogSegment[]): void {
     this.#onStartMoved(logStartOffset, segments);
+    // With the old epoch checkpoint, recovery would make the deleted records readable again.
+    this.#storage.requireFlush(`${this.#path}/${epochCheckpointName}`);
   }
 
   cleaned(progress: CleanerProgress, segments: readonly LogSegment[]): void {

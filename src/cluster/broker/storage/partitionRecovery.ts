@@ -11,7 +11,9 @@ import { reportRepairs } from './logRepair.ts';
 import { deletedSuffix, metadataDirectory, unusedStrayName } from './nodeDirectory.ts';
 import { partitionMetadataName, writePartitionMetadata } from './nodeFiles.ts';
 import { ownRangeJournalName } from './ownRangeJournal.ts';
+import { epochCheckpointName } from './partitionDirectory.ts';
 import { PartitionSource } from './partitionSource.ts';
+import type { StoredFiles } from './storage.ts';
 import type { StoredNode, StoredPartition } from './storedNode.ts';
 
 /** Recovers all partition logs of a broker, with repairs from other brokers. Yields between the writes. */
@@ -27,6 +29,10 @@ export function* restoreLogs(
   for (const stored of node.partitions()) {
     const { directory, topic, partition } = stored;
     const topicId = resolveTopicId(node, stored, image);
+    if (topicId === undefined && hasNeverHadRecords(node.directory(directory))) {
+      storage.remove(directory);
+      continue;
+    }
     if (topicId === undefined) {
       const strayName = unusedStrayName(directory, new Set(node.directories.keys()));
       storage.rename(directory, strayName);
@@ -51,6 +57,11 @@ export function* restoreLogs(
     disks.get(nodeId)?.restoreLog({ topic, topicId, partition, log, highWatermark, ownRangesFile });
     yield;
   }
+}
+
+/** Such a log is never flushed, so a power failure can erase its topic ID. */
+function hasNeverHadRecords(files: StoredFiles): boolean {
+  return files.keys().every((name) => name === partitionMetadataName || name === epochCheckpointName);
 }
 
 /**

@@ -15,12 +15,17 @@ export interface Storage {
   remove(path: string): void;
   /** Renames a file or directory atomically. */
   rename(from: string, to: string): void;
+  /** Makes the next barrier flush the log that the file belongs to, even if no record has changed. */
+  requireFlush(path: string): void;
   /**
    * A write barrier. All earlier operations of every broker are flushed to disk before any later one is
-   * performed.
+   * performed. It skips the files that recovery rebuilds, and the logs that have never had a record.
    */
-  sync(): void;
+  sync(scope?: SyncScope): void;
 }
+
+/** `names` limits a barrier to the list of files in the broker's own directory. The default is `all`. */
+export type SyncScope = 'all' | 'names';
 
 /**
  * Reads a range of a broker's file. The result is shorter at the end of the file. The broker reads only bytes

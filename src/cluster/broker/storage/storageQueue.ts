@@ -10,7 +10,7 @@
  */
 import { logStartCheckpointName } from './nodeDirectory.ts';
 import { epochCheckpointName } from './partitionDirectory.ts';
-import type { Storage } from './storage.ts';
+import type { Storage, SyncScope } from './storage.ts';
 
 export type FileOperation =
   | { readonly kind: 'append'; readonly path: string; readonly parts: Buffer[] }
@@ -18,7 +18,8 @@ export type FileOperation =
   | { readonly kind: 'replace'; readonly path: string; readonly bytes: Buffer }
   | { readonly kind: 'remove'; readonly path: string }
   | { readonly kind: 'rename'; readonly path: string; readonly to: string }
-  | { readonly kind: 'sync'; readonly path: string };
+  | { readonly kind: 'requireFlush'; readonly path: string }
+  | { readonly kind: 'sync'; readonly path: string; readonly scope: SyncScope };
 
 /**
  * A list of operation sequences. The sequences can run concurrently, but the operations within each one must
@@ -91,7 +92,8 @@ export class StorageQueue {
       replace: (path, bytes) => add({ kind: 'replace', path: resolve(path), bytes }, path, bytes.length),
       remove: (path) => add({ kind: 'remove', path: resolve(path) }, path),
       rename: (from, to) => add({ kind: 'rename', path: resolve(from), to: resolve(to) }, from),
-      sync: () => add({ kind: 'sync', path: nodeDirectory }, ''),
+      requireFlush: (path) => add({ kind: 'requireFlush', path: resolve(path) }, path),
+      sync: (scope = 'all') => add({ kind: 'sync', path: nodeDirectory, scope }, ''),
     };
   }
 

@@ -47,7 +47,8 @@ export class DirectoryAliases {
         storage.rename(this.resolve(from), this.resolve(to));
         this.#release(from);
       },
-      sync: () => storage.sync(),
+      requireFlush: (path) => storage.requireFlush(this.resolve(path)),
+      sync: (scope) => storage.sync(scope),
     };
   }
 

@@ -5,15 +5,19 @@
 
 import { existsSync, writevSync } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { mapConcurrently } from '../../../base/async/mapConcurrently.ts';
 import { errorCode } from '../../../base/errors.ts';
 import { flushContents, flushDirectory } from '../../../base/files/flush.ts';
 import { makeDirectory } from '../../../base/files/makeDirectory.ts';
 import { open, readdir, rename, rm, truncate } from '../../../base/files/retryingFs.ts';
-import { retryWhileBusy } from '../../../base/files/retryWhileBusy.ts';
+import { busyWriteTimeoutMs, retryWhileBusy } from '../../../base/files/retryWhileBusy.ts';
+import { highWatermarkCheckpointName } from '../../broker/storage/nodeDirectory.ts';
+import { partitionMetadataName } from '../../broker/storage/nodeFiles.ts';
+import { epochCheckpointName } from '../../broker/storage/partitionDirectory.ts';
 import type { FileOperation, StorageQueue, StorageStep } from '../../broker/storage/storageQueue.ts';
 import type { FlushPolicy } from '../control.ts';
+import { PostponedRenames } from './postponedRenames.ts';
 import { isDerivedFromSegments, isRebuildable } from './rebuildableFiles.ts';
 import { UnsyncedFiles } from './unsyncedFiles.ts';
 
@@ -33,6 +37,10 @@ export interface FileStorageHost {
   onError(error: unknown): void;
 }
 
+interface WriteOptions {
+  readonly shouldFlush: boolean;
+}
+
 export class FileStorage {
   readonly #root: string;
   readonly #queue: StorageQueue;
@@ -43,6 +51,9 @@ export class FileStorage {
   readonly #unsynced = new UnsyncedFiles();
   /** The log directories whose files from an earlier process have been added to `#unsynced`. */
   readonly #listedDirectories = new Set<string>();
+  /** The log directories whose topic ID and file names are flushed, or tracked in `#unsynced`. */
+  readonly #identifiedLogs = new Set<string>();
+  readonly #postponed = new PostponedRenames();
   #draining: Promise<void> | undefined;
   #hasFailed = false;
   #isSuperseded = false;
@@ -53,6 +64,8 @@ export class FileStorage {
     this.#queue = queue;
     this.#flush = flush;
     this.#host = host;
+    // A killed process can have created the brokers' directories.
+    this.#unsynced.directoryChanged('.');
   }
 
   /** Starts processing the queue, unless that is already in progress. */
@@ -84,6 +97,7 @@ export class FileStorage {
     await this.#draining;
     this.drain();
     await this.#draining;
+    if (!this.#hasFailed) await this.#postponed.tryAll();
     for (const handle of this.#handles.values()) await handle.close();
     this.#handles.clear();
   }
@@ -96,6 +110,7 @@ export class FileStorage {
         // Flush after each step, so that a power failure cannot persist a step without the previous one.
         if (this.#flush === 'always') await this.#sync();
       }
+      await this.#postponed.tryAll();
       this.#host.onWritten(operationCount);
     }
   }
@@ -131,11 +146,17 @@ export class FileStorage {
         break;
       case 'rename':
         await this.#closeWithin(path);
+        // Otherwise, a new partition with this name could inherit the old entry.
+        await this.#postponed.complete(join(this.#root, dirname(path), highWatermarkCheckpointName));
         await rename(join(this.#root, path), join(this.#root, operation.to));
         this.#unsynced.renamed(path, operation.to);
         break;
+      case 'requireFlush':
+        this.#unsynced.directoryChanged(dirname(path));
+        break;
       case 'sync':
-        await this.#sync();
+        if (operation.scope === 'names') await this.#syncDirectories([path]);
+        else await this.#sync();
         break;
     }
     this.#onProgress?.();
@@ -151,6 +172,8 @@ export class FileStorage {
     await this.#close(path);
     // A summary must not be older than its segment, and Windows can set a file's time when it is closed.
     if (path.endsWith('.summary')) await this.#close(path.replace(/summary$/, 'log'));
+    if (basename(path) === highWatermarkCheckpointName) return await this.#replaceCheckpoint(path, bytes);
+    if (this.#canDeferFlush(path)) return await this.#replaceUnflushed(path, bytes);
     const isNewAndEmpty = bytes.length === 0 && !existsSync(join(this.#root, path));
     if (isNewAndEmpty || isRebuildable(path))
       await this.#writeAndRename(path, bytes, { shouldFlush: this.#flush === 'always' });
@@ -158,12 +181,56 @@ export class FileStorage {
     else await this.#writeAndRename(path, bytes, { shouldFlush: true });
   }
 
+  /** Responses need not wait for a busy high watermark checkpoint, which lags after every crash anyway. */
+  async #replaceCheckpoint(path: string, bytes: Buffer): Promise<void> {
+    await this.#writeTemporaryFile(path, bytes, { shouldFlush: true });
+    this.#postponed.add(join(this.#root, path + temporarySuffix), join(this.#root, path));
+    await this.#postponed.tryAll();
+    this.#unsynced.directoryChanged(dirname(path));
+  }
+
+  /**
+   * Every replica has a topic ID and an epoch checkpoint, even without records, and each start and stop
+   * changes the epochs. Recovery rebuilds the epochs, and needs no topic ID for a log without records.
+   */
+  #canDeferFlush(path: string): boolean {
+    if (this.#flush === 'always') return false;
+    if (basename(path) === epochCheckpointName) return true;
+    return basename(path) === partitionMetadataName && !existsSync(join(this.#root, dirname(path)));
+  }
+
+  /** The next flush of the log's records completes this write. */
+  async #replaceUnflushed(path: string, bytes: Buffer): Promise<void> {
+    await this.#writeTemporaryFile(path, bytes, { shouldFlush: false });
+    await rename(join(this.#root, path + temporarySuffix), join(this.#root, path));
+    this.#identifiedLogs.delete(dirname(path));
+  }
+
+  /**
+   * Tracks what the flushed records of a log depend on: its topic ID, its directory and the name of that
+   * directory. An earlier process can have left them unflushed. After the flush of the directory, the epoch
+   * checkpoint is current or unreadable, but never outdated.
+   * @returns false if there is nothing to add
+   */
+  #trackIdentity(directory: string): boolean {
+    const topicIdPath = `${directory}/${partitionMetadataName}`;
+    if (this.#identifiedLogs.has(directory) || !existsSync(join(this.#root, topicIdPath))) return false;
+    this.#identifiedLogs.add(directory);
+    this.#unsynced.fileChanged(topicIdPath);
+    this.#unsynced.directoryChanged(directory);
+    this.#unsynced.directoryChanged(dirname(directory));
+    return true;
+  }
+
   /** Old records must survive a power failure with every flush policy. */
   async #replaceRecords(path: string, bytes: Buffer): Promise<void> {
     const directory = dirname(path);
     await this.#trackExistingFiles(directory);
+    if (this.#trackIdentity(directory)) await this.#syncDirectories([dirname(directory)]);
     // Compaction removes a record because a later segment has the same key, so that segment must survive.
-    const files = this.#unsynced.filesIn(directory).filter((file) => file !== path && !isRebuildable(file));
+    const files = this.#unsynced
+      .filesIn(directory)
+      .filter((file) => file !== path && !isDerivedFromSegments(file));
     await mapConcurrently(files, maxConcurrentFiles, async (file) => {
       try {
         await this.#syncFile(file);
@@ -188,23 +255,22 @@ export class FileStorage {
     this.#unsynced.directoryChanged(directory);
   }
 
-  async #writeAndRename(
-    path: string,
-    bytes: Buffer,
-    { shouldFlush }: { shouldFlush: boolean },
-  ): Promise<void> {
-    const temporaryPath = `${path}${temporarySuffix}`;
-    const handle = await this.#create(temporaryPath, 'w');
+  async #writeAndRename(path: string, bytes: Buffer, options: WriteOptions): Promise<void> {
+    await this.#writeTemporaryFile(path, bytes, options);
+    await rename(join(this.#root, path + temporarySuffix), join(this.#root, path));
+    if (options.shouldFlush) this.#unsynced.remove(path);
+    else this.#unsynced.fileChanged(path);
+    this.#unsynced.directoryChanged(dirname(path));
+  }
+
+  async #writeTemporaryFile(path: string, bytes: Buffer, { shouldFlush }: WriteOptions): Promise<void> {
+    const handle = await this.#create(path + temporarySuffix, 'w');
     try {
       await writeFully(handle, [bytes]);
       if (shouldFlush) await handle.sync();
     } finally {
       await handle.close();
     }
-    await rename(join(this.#root, temporaryPath), join(this.#root, path));
-    if (shouldFlush) this.#unsynced.remove(path);
-    else this.#unsynced.fileChanged(path);
-    this.#unsynced.directoryChanged(dirname(path));
   }
 
   async #open(path: string): Promise<FileHandle> {
@@ -243,6 +309,8 @@ export class FileStorage {
   async #sync(): Promise<void> {
     // The root contains the commit of the restore. Once that is flushed, no start reads the old files.
     if (this.#isSuperseded) return await this.#syncDirectories(['.']);
+    for (const directory of [...this.#unsynced.files.map(dirname), ...this.#unsynced.directories])
+      this.#trackIdentity(directory);
     const files = this.#unsynced.files.filter((path) => !isDerivedFromSegments(path));
     await mapConcurrently(files, maxConcurrentFiles, (path) => this.#syncFile(path));
     await this.#syncDirectories(this.#unsynced.directories);
@@ -274,7 +342,7 @@ export class FileStorage {
 async function writeFully(handle: FileHandle, parts: readonly Buffer[]): Promise<void> {
   let remaining = parts;
   while (remaining.length > 0) {
-    const writtenBytes = await retryWhileBusy(() => writevSync(handle.fd, remaining));
+    const writtenBytes = await retryWhileBusy(() => writevSync(handle.fd, remaining), busyWriteTimeoutMs());
     remaining = skipBytes(remaining, writtenBytes);
   }
 }

@@ -81,5 +81,6 @@ const discardingStorage: Storage = {
   replace: () => {},
   remove: () => {},
   rename: () => {},
+  requireFlush: () => {},
   sync: () => {},
 };

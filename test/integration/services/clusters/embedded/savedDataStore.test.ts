@@ -102,7 +102,7 @@ describe('the save of an earlier version', () => {
   });
 
   it('prevents the start while it cannot be deleted, so that it never replaces newer messages', async () => {
-    const endFailures = fileSystem.fail('rename', /memory$/, 'EBUSY');
+    const endFailures = fileSystem.fail('rename', /memory$/, 'EIO');
     assert.match((await window.run('start')).join(), /^startFailed .*\[temporary]$/);
     assert.equal(window.isRunning, false);
     endFailures();

@@ -59,6 +59,7 @@ export class RecordedStorage {
           }
         }),
       // A process crash does not lose written data, so there is nothing to sync.
+      requireFlush: () => {},
       sync: () => {},
     };
   }

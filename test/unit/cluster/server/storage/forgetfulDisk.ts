@@ -1,6 +1,7 @@
 /**
  * Models a disk that forgets whatever was not flushed. It observes a real directory, and computes the files
- * that a power failure would leave. Contents and names are flushed separately, as in POSIX.
+ * that a power failure would leave. Contents and names are flushed separately, as in POSIX. One disk can
+ * observe several processes in turn, and a restart flushes nothing.
  */
 import {
   closeSync,
@@ -21,7 +22,8 @@ import type { FileSystemDoubles } from '../../../fileSystemDoubles.ts';
 export type DiskImage = ReadonlyMap<string, Buffer>;
 
 /** The unflushed changes to directories that survive. Unflushed contents never do. */
-type SurvivingNames = 'all' | 'removals' | 'replacements' | 'none';
+export const survivingNames = ['all', 'removals', 'replacements', 'none'] as const;
+type SurvivingNames = (typeof survivingNames)[number];
 
 interface Inode {
   /** An open descriptor prevents the reuse of the inode's number. */
@@ -36,16 +38,17 @@ export class ForgetfulDisk {
   readonly #root: string;
   readonly #inodes = new Map<bigint, Inode>();
   readonly #images: DiskImage[] = [];
-  #isRecording = true;
+  /** The number of flushed files and directories. */
+  flushCount = 0;
+  #isObserving = true;
+  #isRecording = false;
 
-  /** The files that already exist count as flushed. */
+  /** The files that already exist count as unflushed. */
   constructor(root: string, fileSystem: FileSystemDoubles) {
     this.#root = root;
-    for (const name of ['.', ...readdirSync(root, { recursive: true, encoding: 'utf8' })])
-      this.#flush(join(root, name));
     fileSystem.intercept('open', (call, args) => {
       const opened = call(...args);
-      if (!(opened instanceof Promise) || !this.#isRecording) return opened;
+      if (!(opened instanceof Promise) || !this.#isObserving) return opened;
       return opened.then((handle) => this.#observe(handle, String(args[0])));
     });
     for (const name of ['rename', 'rm']) {
@@ -56,13 +59,27 @@ export class ForgetfulDisk {
     }
   }
 
+  /** Flushes everything, as the operating system does after some seconds. */
+  writeBack(): this {
+    for (const name of ['.', ...readdirSync(this.#root, { recursive: true, encoding: 'utf8' })])
+      this.#flush(join(this.#root, name));
+    return this;
+  }
+
+  /** Starts to collect the results that `stop` returns. */
+  startRecording(): this {
+    this.#isRecording = true;
+    return this;
+  }
+
   /** Returns the files that a power failure would leave now. */
   cutPower(surviving: SurvivingNames): DiskImage {
     return new Map(listFiles(this.#scan(this.#root), '', surviving));
   }
 
-  /** Returns all results of a power failure after any flush, rename or removal so far. */
+  /** Returns all results of a power failure after any flush, rename or removal since `startRecording`. */
   stop(): readonly DiskImage[] {
+    this.#isObserving = false;
     this.#isRecording = false;
     for (const { descriptor } of this.#inodes.values()) closeSync(descriptor);
     return this.#images;
@@ -70,6 +87,7 @@ export class ForgetfulDisk {
 
   #observe(handle: FileHandle, path: string): FileHandle {
     const flush = (): Promise<void> => {
+      this.flushCount += 1;
       this.#flush(path);
       this.#record();
       return Promise.resolve();
@@ -79,7 +97,7 @@ export class ForgetfulDisk {
 
   #record(): void {
     if (!this.#isRecording) return;
-    for (const surviving of ['all', 'removals', 'replacements', 'none'] as const) {
+    for (const surviving of survivingNames) {
       const image = this.cutPower(surviving);
       if (!this.#images.some((other) => isDeepStrictEqual(other, image))) this.#images.push(image);
     }

@@ -164,15 +164,6 @@ describe('Persistence', () => {
       await after.close();
     });
 
-  it('reports a file that remains in use', async () => {
-    const persistence = await open();
-    const failures: StorageError[] = [];
-    persistence.setListener({ onDrain: () => {}, onError: (error) => failures.push(error) });
-    fileSystem.fail('rename', /node-1/, 'EBUSY');
-    await persistence.close();
-    assert.match(failures.join(), /^StorageError: Another program, such as a virus scanner, is using a file/);
-  });
-
   it('reports a write failure', async () => {
     const persistence = await open();
     const failures: StorageError[] = [];

@@ -58,7 +58,7 @@ describe('a power failure with flush=os', () => {
   }
 
   async function cutPowerDuring(action: () => Promise<void>): Promise<readonly DiskImage[]> {
-    const disk = new ForgetfulDisk(directory(), fileSystem);
+    const disk = new ForgetfulDisk(directory(), fileSystem).writeBack().startRecording();
     await action();
     const images = disk.stop();
     assert.ok(images.length > 1);
@@ -144,10 +144,10 @@ describe('a power failure with flush=os', () => {
 
   it('does not undo a removal before a write barrier', async () => {
     await withStorage((storage) => storage.replace('marker', Buffer.from('clean')));
-    const disk = new ForgetfulDisk(directory(), fileSystem);
+    const disk = new ForgetfulDisk(directory(), fileSystem).writeBack();
     await withStorage((storage) => {
       storage.remove('marker');
-      storage.sync();
+      storage.sync('names');
     });
     const image = disk.cutPower('none');
     disk.stop();
@@ -157,7 +157,7 @@ describe('a power failure with flush=os', () => {
   it('retains the messages and the topic ID after a write barrier, which skips the index', async () => {
     const names = ['0.log', 'partition.metadata', '0.index'];
     await withStorage((storage) => storage.append('marker', Buffer.from('x')));
-    const disk = new ForgetfulDisk(directory(), fileSystem);
+    const disk = new ForgetfulDisk(directory(), fileSystem).writeBack();
     await withStorage((storage) => {
       for (const name of names) storage.append(`t-0/${name}`, Buffer.from('x'));
       storage.sync();
@@ -176,7 +176,7 @@ describe('a power failure with flush=os', () => {
     test.createTopic('orders', [[1]]);
     persistence.startWriting();
     await persistence.written();
-    const disk = new ForgetfulDisk(directory(), fileSystem);
+    const disk = new ForgetfulDisk(directory(), fileSystem).writeBack();
     test.produce(1, 'orders', ['old']);
     const files = new Map([['t-0/0.log', { bytes: Buffer.from('new'), modified: 0 }]]);
     await stageRestore({ directory: directory() }, new Map([[1, files]]), 'cluster');
@@ -202,7 +202,7 @@ describe('a power failure with flush=os', () => {
       const file = join(snapshotDirectory(), 'saved');
       writeSnapshot(file, exportRunningCluster(source.cluster));
       const { nodes } = readMemoryFile(file) ?? assert.fail();
-      const disk = new ForgetfulDisk(directory(), fileSystem);
+      const disk = new ForgetfulDisk(directory(), fileSystem).writeBack();
       await stageRestore({ directory: directory() }, nodes, source.cluster.clusterId);
       await completeRestore(directory());
       const image = disk.cutPower('none');
