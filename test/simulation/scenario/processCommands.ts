@@ -34,13 +34,16 @@ export interface ScenarioProcess {
 }
 
 /**
- * `launch alice classic billing orders [instance=a] [pending]` starts a process that joins in the background.
+ * `launch alice classic billing orders [instance=a] [version=1] [pending]` starts a process that joins in the
+ * background. `version` is that of JoinGroup.
  * The other protocols are `consumer`, `share` and `streams`. With `pending`, it only requests its member ID.
  * For `consumer`, a topic that starts with `^` is a regular expression.
  */
 const launch: RunCommand = (scenario, { words, options }) => {
   const [name = '', protocol = '', groupId = '', topic = '', mode] = words;
-  const client = new WireClient(scenario.cluster.clients, name);
+  const versions = new Map<number, number>();
+  if (options.has('version')) versions.set(joinGroupApi.key, Number(options.get('version')));
+  const client = new WireClient(scenario.cluster.clients, name, versions);
   const instanceId = options.get('instance') ?? null;
   const memberId = protocol === 'classic' ? '' : name;
   const process = { name, protocol, groupId, topic, instanceId, client, memberId, epoch: 0, owned: [] };

@@ -18,6 +18,10 @@ export function hasMember(shard: ShardState, groupId: string, memberId: string):
   return group.members.has(memberId) || (group.kind === 'classic' && group.pendingJoin.has(memberId));
 }
 
+export function listMemberIds(shard: ShardState, groupId: string): readonly string[] {
+  return [...(findGroup(shard, groupId)?.members.keys() ?? [])];
+}
+
 /** Returns the client ID of each member, by member ID. */
 export function getMemberClientIds(group: AnyGroup): ReadonlyMap<string, string> {
   if (group.kind === 'classic')

@@ -15,6 +15,7 @@ import {
   getMemberClientIds,
   hasMember,
   isAwaitingFirstJoin,
+  listMemberIds,
   removeDisconnectedMember,
 } from './disconnectedMember.ts';
 import type { ShardState } from './shardState.ts';
@@ -103,12 +104,16 @@ export class FastRejoin {
         this.#removeIfDisconnected(groupId, otherId);
     }
     const joinedAtMs = isNew ? this.#shard.timers.now : undefined;
+    const previousIds = new Set(memberId === '' ? listMemberIds(this.#shard, groupId) : []);
     handle((assignedId) => {
       // A late response must not count as a request, because the connection may have closed in the meantime.
       if (this.#groups.get(groupId)?.has(assignedId) !== true)
         this.track({ groupId, memberId: assignedId }, context, joinedAtMs);
     });
-    this.track({ groupId, memberId }, context, joinedAtMs);
+    // Before JoinGroup v4, a new member waits for the rebalance without an ID in any request or response.
+    const memberIds = memberId === '' ? listMemberIds(this.#shard, groupId) : [memberId];
+    for (const id of memberIds)
+      if (!previousIds.has(id)) this.track({ groupId, memberId: id }, context, joinedAtMs);
   }
 
   /**
