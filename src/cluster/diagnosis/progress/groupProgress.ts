@@ -218,7 +218,8 @@ export type ProgressFact =
       readonly member?: string | undefined;
       readonly isDisconnected?: boolean;
     }
-  | { readonly type: 'noPartitions'; readonly topics: readonly string[] }
+  /** An idle group has no subscription, like that of NestJS's `ClientKafka` in a service that only emits. */
+  | { readonly type: 'noPartitions'; readonly topics: readonly string[]; readonly isIdle?: boolean }
   | { readonly type: 'idleMembers'; readonly count: number; readonly memberCount: number }
   /** Messages wait for a share group that has not been seen to advance. Its fetches are not observed. */
   | { readonly type: 'unknownActivity' }

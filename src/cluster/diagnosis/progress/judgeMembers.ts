@@ -135,8 +135,12 @@ function judgeWithoutPartitions(membership: Membership): Verdict {
     const fact = { type: 'rebalancing', at: rebalancingSince, member, isDisconnected } as const;
     return { status: 'rebalancing', isFine: false, fact: findAwaitedPause(membership) ?? fact };
   }
-  if (group.members.length > 0)
-    return unassigned({ type: 'noPartitions', topics: listSubscribedTopics(group) });
+  if (group.members.length > 0) {
+    const topics = listSubscribedTopics(group);
+    // The members of a streams group always have source topics, but Kafka does not report them.
+    const isIdle = topics.length === 0 && group.kind !== 'streams';
+    return unassigned({ type: 'noPartitions', topics, isIdle });
+  }
   if (lastDeparture === undefined || lastDeparture.cause === 'left')
     return stopped({ type: 'noMembers', at: lastDeparture?.at });
   const { cause, at, closeReason } = lastDeparture;

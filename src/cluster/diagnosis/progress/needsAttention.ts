@@ -30,7 +30,8 @@ export function needsAttention(
     return true;
   if (isUnintendedSkip(fact) || fact?.type === 'passedOver') return true;
   if (status === 'stopped') return fact?.type === 'disconnected' && !fact.isOrderly;
-  if (status === 'unassigned') return waiting !== 0 || fact?.type === 'noPartitions';
+  if (fact?.type === 'noPartitions') return fact.isIdle !== true;
+  if (status === 'unassigned') return waiting !== 0;
   if (status === 'reading' || status === 'caught-up') return fact?.type.startsWith('redelivered') === true;
   return status !== 'rebalancing';
 }

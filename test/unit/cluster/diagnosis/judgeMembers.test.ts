@@ -33,6 +33,20 @@ function setMembers({ cluster }: ConsumerScenario, ...members: ReturnType<typeof
   cluster.groups = [fakeGroup(groupId, members, cluster.groups[0]?.offsets)];
 }
 
+describe('A group without partitions', () => {
+  it('needs attention only if it has a subscription, as every streams group does', () => {
+    const { cluster } = new ConsumerScenario('kafkajs');
+    const idle = fakeMember('idle');
+    cluster.groups = [
+      fakeGroup('replies', [idle]),
+      fakeGroup('waiting', [{ ...idle, subscription: ['missing'] }]),
+      { ...fakeGroup('stream', [idle]), kind: 'streams' },
+    ];
+    cluster.sendHeartbeats();
+    assert.deepEqual(readGroups(cluster).map(needsAttention), [false, true, true]);
+  });
+});
+
 describe('The departure of a consumer', () => {
   it('is ordinary if a pending fetch completes after the leave', () => {
     const scenario = createCaughtUp().remove();
