@@ -1,9 +1,11 @@
-/** Suggests the commands that read or skip one message, on the cluster that the user has selected. */
+/** Suggests the commands that read or skip messages, on the cluster that the user has selected. */
 import { quoteArgument } from '../../base/process/quoteArgument.ts';
 import type { PartitionOffset } from '../../client/model.ts';
 import type { Finding } from '../../cluster/diagnosis/rule.ts';
 import type { StuckEvidence } from '../../cluster/diagnosis/rules/stuckConsumer.ts';
 import type { ClusterSelection } from './resolveCluster.ts';
+
+const maxListedMessages = 50;
 
 /** @param format `json` also prints the headers */
 export function describeReadCommand(
@@ -14,6 +16,20 @@ export function describeReadCommand(
   const command = `eddy read ${topic} --partition ${partition} --from ${offset} --max 1`;
   const option = format === undefined ? '' : ` --format ${format}`;
   return `To read it, run: ${command}${option}${formatSelection(cluster)}`;
+}
+
+/** @param messages at least one message. All are in the same topic. */
+export function describeListCommand(messages: readonly PartitionOffset[], cluster: ClusterSelection): string {
+  const listed = messages.slice(0, maxListedMessages);
+  const tests = [...Map.groupBy(listed, ({ partition }) => partition)].map(
+    ([partition, items]) =>
+      `partition == ${partition} && offset in [${items.map(({ offset }) => offset).join(', ')}]`,
+  );
+  const from = Math.min(...listed.map(({ offset }) => offset));
+  // Unlike single quotes, double quotes also work in cmd.exe.
+  const command = `eddy read ${listed[0]?.topic} --from ${from} --where "${tests.join(' || ')}"`;
+  const subject = listed.length < messages.length ? `${listed.length} of them` : 'them';
+  return `To read ${subject}, run: ${command}${formatSelection(cluster)}`;
 }
 
 /** @param uncommittedBefore the number of earlier offsets that the reset also passes */

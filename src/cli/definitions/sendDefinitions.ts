@@ -51,6 +51,7 @@ is a value, unless the input is formatted JSON, XML, binary data, or messages in
         'running, and each running group commits them without a known failure',
     ),
     group: list('GROUP', 'with --wait: count only this group, which must be running'),
+    'failure-topic': list('TOPIC', 'with --wait: a new message in this topic means a failure'),
     timeout: text('TIME', 'the limit of --wait', { fallback: '30s' }),
     'reset-retries': flag(
       'remove the retry and error headers of all dead letters, and list the other headers',

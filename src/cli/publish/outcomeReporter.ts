@@ -4,7 +4,7 @@ import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import { describeNoReaders } from '../../base/kafka/completeness.ts';
 import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import type { SentRecord } from '../../client/model.ts';
+import type { PartitionOffset, SentRecord } from '../../client/model.ts';
 import { SentOffsets } from '../../client/produce/send/sentOffsets.ts';
 import { describeInference } from '../../cluster/diagnosis/history/describeDelivery.ts';
 import { describeOutcome } from '../../cluster/diagnosis/history/describeOutcome.ts';
@@ -19,19 +19,21 @@ import {
   listWatchedGroups,
   OutcomeWaiter,
   type SendOutcomes,
+  type WaitScope,
 } from '../../services/outcomes/outcomeWaiter.ts';
 import type { MessageProgress, StoppedGroup } from '../../services/outcomes/sendProgress.ts';
-import { describeReadCommand, describeStuckCommands } from '../common/messageCommands.ts';
+import {
+  describeListCommand,
+  describeReadCommand,
+  describeStuckCommands,
+} from '../common/messageCommands.ts';
 import { printError, writeStdout } from '../common/output.ts';
 import type { ClusterSelection } from '../common/resolveCluster.ts';
 import { clearProgress, formatMessageCount, showProgress } from '../common/terminalProgress.ts';
 import { checkListenersRun, listFailureTopics } from './projectCode.ts';
 
-interface ReporterOptions {
-  readonly topic: string;
+interface ReporterOptions extends WaitScope {
   readonly timeoutMs: number;
-  /** The groups that count. If it is empty, all running groups do. */
-  readonly groups: readonly string[];
   readonly workspace: string | undefined;
   readonly cluster: ClusterSelection;
   readonly signal: AbortSignal;
@@ -59,11 +61,15 @@ export class OutcomeReporter {
       printError('nothing was sent, because --wait cannot see the dead letters of this cluster');
       throw error;
     });
-    return new OutcomeReporter(service, options);
+    const waiter = await OutcomeWaiter.start(service, options).catch((error: unknown) => {
+      printError('nothing was sent, because --wait could not read the state of the cluster');
+      throw error;
+    });
+    return new OutcomeReporter(waiter, options);
   }
 
-  private constructor(service: ClusterService, options: ReporterOptions) {
-    this.#waiter = new OutcomeWaiter(service, options.topic, options.groups);
+  private constructor(waiter: OutcomeWaiter, options: ReporterOptions) {
+    this.#waiter = waiter;
     this.#options = options;
   }
 
@@ -95,6 +101,7 @@ export class OutcomeReporter {
         throw error;
       });
     await this.#print(outcomes, await this.#printed);
+    await this.#printOutputs(outcomes);
     for (const note of this.#listLimits(outcomes)) printError(note);
     if (!isCleanlyCommitted(outcomes) || this.#hasOldOrigin) return 1;
     const stopped = outcomes.stoppedGroups?.map(({ groupId }) => groupId) ?? [];
@@ -115,6 +122,20 @@ export class OutcomeReporter {
     return text;
   }
 
+  /** Omits the topics that the outcomes have already named. */
+  async #printOutputs(outcomes: SendOutcomes): Promise<void> {
+    const { groups, deadLetter, statedFailure, writtenTopics } = outcomes;
+    const named = [deadLetter, statedFailure, ...groups.map(({ copy }) => copy)].map((copy) => copy?.topic);
+    const lines = [...writtenTopics].flatMap(([groupId, topics]) => {
+      const others = topics.filter((topic) => !named.includes(topic));
+      if (others.length === 0) return [];
+      return `During the wait, the application of ${groupId} wrote to ${formatList(others)}.`;
+    });
+    for (const line of lines.sort()) await writeStdout(`${escapeUnprintable(line)}\n`);
+    if (lines.length > 0 && isCleanlyCommitted(outcomes) && this.#options.failureTopics.length === 0)
+      printError('if a message in such a topic means a failure, name the topic with --failure-topic');
+  }
+
   #onUpdate(outcomes: SendOutcomes): void {
     const { groups, failureTopics = [] } = outcomes;
     if (this.#printed !== undefined) return;
@@ -122,7 +143,7 @@ export class OutcomeReporter {
     if (watched.length > 0) {
       this.#printed = this.#print(outcomes);
       printError(
-        `${formatList(watched)} may have committed before the handler ended. Watching ${formatList(failureTopics)} until the next commit, or for up to ${this.#options.timeoutMs / 1_000} s (--timeout)`,
+        `${formatList(watched)} may have committed before the handler ended. Watching ${formatList(failureTopics)} until the next commit, or for up to ${this.#options.timeoutMs / 1_000} s. To shorten that, use --timeout`,
       );
       return;
     }
@@ -144,7 +165,7 @@ export class OutcomeReporter {
   }
 
   #describeGroup(progress: MessageProgress, { committedCounts }: SendOutcomes): readonly string[] {
-    const { groupId, copy, blocking } = progress;
+    const { groupId, copy, blocking, affected = [] } = progress;
     const { cluster } = this.#options;
     const { count } = this.#sent;
     const { text, note } = describeMessageProgress(progress, count === 1, (seconds) => `${seconds} s`, l10n);
@@ -159,6 +180,7 @@ export class OutcomeReporter {
         `The ${label} is in ${copy.topic}${inference}. ${describeReadCommand(copy, cluster, 'json')}`,
       );
     }
+    if (affected.length > 1) details.push(describeListCommand(affected, cluster));
     if (blocking !== undefined) details.push(...describeStuckCommands(groupId, blocking, cluster));
     return [`${groupId} ${text}${describeCaveat(progress)}`, ...details.map((detail) => `  ${detail}`)];
   }
@@ -175,9 +197,15 @@ export class OutcomeReporter {
     return [`${l10n.count(groups.length)} stopped groups: ${names.join(', ')}`];
   }
 
-  #describeCopies({ deadLetter, deadLetterNote = '' }: SendOutcomes): readonly string[] {
-    if (deadLetter === undefined) return [];
-    return [deadLetterNote, `  ${describeReadCommand(deadLetter, this.#options.cluster, 'json')}`];
+  #describeCopies({ deadLetter, deadLetterNote = '', statedFailure }: SendOutcomes): readonly string[] {
+    const describe = (note: string, copy: PartitionOffset): readonly string[] => [
+      note,
+      `  ${describeReadCommand(copy, this.#options.cluster, 'json')}`,
+    ];
+    const lines = deadLetter === undefined ? [] : describe(deadLetterNote, deadLetter);
+    if (statedFailure === undefined) return lines;
+    const note = `Failed: the failure topic ${statedFailure.topic} received a message during the wait.`;
+    return [...lines, ...describe(note, statedFailure)];
   }
 
   /** Lists the reasons why the outcomes can be incomplete. */
@@ -198,10 +226,12 @@ export class OutcomeReporter {
           'a new failure can be missing, because a message has the headers of an earlier one. Add --reset-retries',
         );
     }
+    for (const topic of outcomes.missingTopics)
+      notes.push(`the cluster does not list the failure topic ${topic}. Check its name`);
     const early = listEarlyCommits(outcomes);
     if (early.length > 0 && failureTopics.length === 0)
       notes.push(
-        `${formatList(early)} may have committed before the handler ended. To wait for a later failure, create the dead-letter topic first`,
+        `${formatList(early)} may have committed before the handler ended. To wait for a later failure, create the dead-letter topic first, or name it with --failure-topic`,
       );
     if (!isSettled && !signal.aborted)
       notes.push(`no final outcome within ${timeoutMs / 1_000} s. To wait longer, use --timeout`);

@@ -94,7 +94,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   const timestamp = parseChoice('--timestamp', values.timestamp ?? defaultTimestamp, options.timestamp);
   for (const name of ['map-schema-ids', 'schema-id'] as const)
     if (values[name] && values[`no-${name}`]) throw new UsageError(`use either --${name} or --no-${name}`);
-  const waitOptions = parseWaitOptions(values);
+  const waitOptions = parseWaitOptions(values, topic);
   if (values.wait) ignoreBrokenPipe();
   const mapsSchemaIds = values['no-map-schema-ids'] ? false : values['map-schema-ids'];
   const fileName = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
@@ -146,13 +146,17 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   });
 }
 
-function parseWaitOptions(values: OptionValues<typeof options>) {
-  const { wait, timeout, group, workspace } = values;
+function parseWaitOptions(values: OptionValues<typeof options>, topic: string) {
+  const { wait, timeout, group, workspace, 'failure-topic': failureTopics = [] } = values;
   if (timeout !== undefined && !wait) throw new UsageError('--timeout requires --wait');
   if (group !== undefined && !wait) throw new UsageError('--group requires --wait');
+  if (failureTopics.length > 0 && !wait) throw new UsageError('--failure-topic requires --wait');
+  if (failureTopics.includes(topic))
+    throw new UsageError(`--failure-topic must be another topic than ${topic}, which receives the messages`);
   return {
     timeoutMs: parseDurationOption('--timeout', timeout ?? options.timeout.fallback),
     groups: group ?? [],
+    failureTopics,
     workspace,
   };
 }

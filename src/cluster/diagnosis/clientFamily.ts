@@ -81,6 +81,16 @@ export function isEddyClientId(clientId: string): boolean {
   return isToolClientId(clientId) || isPracticeClientId(clientId);
 }
 
+/**
+ * Returns true if the library, by default, can commit a message before its handler ends. librdkafka and
+ * aiokafka commit on a timer, and the other two commit before they return the message. kafka-go and aiokafka
+ * report no name, so only their default client IDs identify them.
+ */
+export function commitsEarly({ family, clientId = '' }: LibraryEvidence): boolean {
+  if (family === 'librdkafka' || family === 'platformatic') return true;
+  return getClientLibrary({ family, clientId }) === 'kafka-go' || /^aiokafka-\d/.test(clientId);
+}
+
 /** Returns true if the family's consumers limit the time between their polls. */
 export function hasPollTimeout(family: ClientFamily): boolean {
   return family === 'java' || family === 'librdkafka' || family === 'python';

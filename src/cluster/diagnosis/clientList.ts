@@ -75,6 +75,8 @@ export interface TopicPublisher {
   readonly topic: string | undefined;
   /** Messages per second, as in `TopicWrites`. */
   readonly rate: number;
+  /** The time of its latest batch, on the cluster's clock. */
+  readonly lastSentAt?: number | undefined;
   /**
    * True while a connection that has published to this topic is open. Other processes with the same client ID
    * do not count, because many applications use their library's default ID.

@@ -10,7 +10,12 @@ import {
   describeDeliveryState,
   describeInference,
 } from '../../cluster/diagnosis/history/describeDelivery.ts';
-import { compareOutcomes, judgeOutcome, type Outcome } from '../../cluster/diagnosis/history/judgeOutcome.ts';
+import {
+  compareOutcomes,
+  getSeverity,
+  judgeOutcome,
+  type Outcome,
+} from '../../cluster/diagnosis/history/judgeOutcome.ts';
 import type {
   GroupDelivery,
   MessageHistory,
@@ -162,7 +167,7 @@ function judgeSamples(
   groupId: string,
   samples: readonly SampledMessage[],
   l10n: FormattingLocalizer,
-): Outcome & Pick<MessageProgress, 'note'> {
+): Outcome & Pick<MessageProgress, 'note' | 'affected'> {
   // The samples can repeat a message, and they cover only a part of a large send.
   const messages = [...new Map(samples.map((sample) => [formatPosition(sample), sample])).values()];
   const judged = messages
@@ -176,12 +181,18 @@ function judgeSamples(
   const notes: string[] = [];
   if (worst !== undefined && outcome.copy === undefined)
     notes.push(explainDelivery(worst, messages.length === 1, l10n));
+  const affected = judged
+    .filter((message) => getSeverity(message.outcome) === 'warning')
+    .map(({ topic, partition, offset }) => ({ topic, partition, offset }))
+    .sort((a, b) => a.partition - b.partition || a.offset - b.offset);
   const failedCount = judged.filter((message) => message.outcome.state === 'forwarded').length;
   if (failedCount > 0 && messages.length > 1)
     notes.push(l10n.t('Failed messages: at least {0}.', failedCount));
+  if (affected.length > Math.max(1, failedCount))
+    notes.push(l10n.t('Affected messages: at least {0}.', affected.length));
   if (failedCount === 0 && samples.some(({ history }) => history.hasDeadLetterGap))
     notes.push(l10n.t('Not all dead letters were searched for this message.'));
-  return { ...outcome, note: notes.join(' ').trim() };
+  return { ...outcome, affected, note: notes.join(' ').trim() };
 }
 
 function explainDelivery(

@@ -18,11 +18,12 @@ import { maxHistoryOffsets } from '../../cluster/diagnosis/history/messageHistor
 import { isRebalancing } from '../../cluster/diagnosis/progress/isRebalancing.ts';
 import { isRetryName } from '../../formats/naming/derivedTopics.ts';
 import { isFinal } from './followMessages.ts';
+import { OutputWatcher, type SendOutputs } from './outputWatcher.ts';
 import type { MessageProgress, SendProgress } from './sendProgress.ts';
 import { SendTracker } from './sendTracker.ts';
 
 /** If groups are selected, it contains no others. */
-export interface SendOutcomes extends SendProgress {
+export interface SendOutcomes extends SendProgress, SendOutputs {
   /** The number of the send's messages that each of `groups` has committed. */
   readonly committedCounts: ReadonlyMap<string, number>;
   /** The number of messages whose history was read. It is 0 if the cluster reports only offsets. */
@@ -34,6 +35,14 @@ export interface SendOutcomes extends SendProgress {
   readonly completeness: Completeness;
   /** True if no running group can still change its outcome. */
   readonly isSettled: boolean;
+}
+
+export interface WaitScope {
+  readonly topic: string;
+  /** The groups that count. If it is empty, all running groups do. */
+  readonly groups: readonly string[];
+  /** The topics in which a new message means a failure, besides those with a known name. */
+  readonly failureTopics: readonly string[];
 }
 
 interface WaitOptions {
@@ -54,18 +63,26 @@ export class OutcomeWaiter {
   readonly #startedAt = Date.now();
   readonly #reader: ProgressReader;
   readonly #tracker: SendTracker;
+  readonly #outputs: OutputWatcher;
   /** Another Kafka can be large and shared, so its other groups are described only once. */
   #groupIds: ReadonlySet<string> | undefined;
   #completeness: Completeness = 'unavailable';
 
   /**
    * Call it before the send.
-   * @param selected the groups that count. If it is empty, all groups do.
+   * @throws {KafkaError} if the cluster does not respond, or a failure topic cannot be read
    */
-  constructor(service: ClusterService, topic: string, selected: readonly string[] = []) {
+  static async start(service: ClusterService, scope: WaitScope): Promise<OutcomeWaiter> {
+    const waiter = new OutcomeWaiter(service, scope);
+    await waiter.#outputs.start();
+    return waiter;
+  }
+
+  private constructor(service: ClusterService, { topic, groups, failureTopics }: WaitScope) {
     this.#service = service;
     this.#topic = topic;
-    this.#selected = selected;
+    this.#selected = groups;
+    this.#outputs = new OutputWatcher(service, failureTopics);
     this.#reader = new ProgressReader(service);
     this.#tracker = new SendTracker({
       history: new HistoryReader(service),
@@ -134,8 +151,11 @@ export class OutcomeWaiter {
     const { deadLetter, hasUnreadCopy } = progress;
     const isRetrying = deadLetter !== undefined && groups.some((group) => isRetryPending(group, deadLetter));
     const awaitsCopy = isRetrying || (deadLetter !== undefined && hasUnreadCopy === true);
+    const runningIds = new Set(running.map(({ groupId }) => groupId));
     return {
       ...progress,
+      ...(await this.#outputs.read(groups.filter(({ groupId }) => runningIds.has(groupId)))),
+      failureTopics: [...new Set([...(progress.failureTopics ?? []), ...this.#outputs.failureTopics])],
       groups: running,
       stoppedGroups,
       committedCounts: new Map(groups.map((group) => [group.groupId, this.#countCommitted(group, sent)])),
@@ -177,8 +197,9 @@ export class OutcomeWaiter {
 }
 
 /** Returns true if a group was running, and each such group has committed without a sign of a failure. */
-export function isCleanlyCommitted({ groups, deadLetter, missingGroups, isSettled }: SendOutcomes): boolean {
-  if (!isSettled || deadLetter !== undefined || missingGroups.length > 0) return false;
+export function isCleanlyCommitted(outcomes: SendOutcomes): boolean {
+  const { groups, deadLetter, statedFailure, missingGroups, isSettled } = outcomes;
+  if (!isSettled || (deadLetter ?? statedFailure) !== undefined || missingGroups.length > 0) return false;
   return groups.length > 0 && groups.every(({ state }) => state === 'committed');
 }
 

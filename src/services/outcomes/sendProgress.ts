@@ -41,6 +41,8 @@ export interface MessageProgress extends Outcome {
    * commit, so for `committed` it is an upper bound.
    */
   readonly elapsedMs: number;
+  /** The messages of the send that are known to have failed, or whose commit has a warning. */
+  readonly affected?: readonly PartitionOffset[] | undefined;
   /** The message that a stuck group may be on. */
   readonly next?: PartitionOffset | undefined;
   /** The message of this send at which the group is stuck or has stopped. No other one can be skipped. */

@@ -160,7 +160,10 @@ describe('publish --wait', () => {
     await sleep(2 * historyResolutionMs);
     await fail();
     const quiet = await publish(topic, 'two\n', '--timeout', '2s');
-    assert.match(quiet.stderr, /may have committed before the handler ended/);
+    assert.match(
+      quiet.stderr,
+      /may have committed before the handler ended.* To shorten that, use --timeout/,
+    );
     assert.equal(quiet.stdout.match(/committed it/g)?.length, 1);
     const awaitCommit = (offset: number) =>
       eventually('the commit', async () => {
@@ -175,6 +178,49 @@ describe('publish --wait', () => {
     await awaitCommit(5);
     await fail();
     assert.equal((await failed).code, 1);
+  });
+
+  it('names the topics that the application writes to, and fails for a stated failure topic', async () => {
+    const [topic, producer] = [await createTopic(clean), await connectProducer(clean)];
+    const errors = await createNamedTopic(`${topic}-error`);
+    const { groupId } = await consume(topic, async ({ message: { value } }) => {
+      if (String(value) === 'bad') await producer.send({ topic: errors, messages: [{ value }] });
+    });
+    const unstated = await publish(topic, 'bad\n');
+    assert.equal(unstated.stdout.includes(`the application of ${groupId} wrote to ${errors}.`), isEddy());
+    assert.equal(unstated.stderr.includes('--failure-topic'), isEddy());
+    const failed = await publish(topic, 'bad\n', '--failure-topic', errors);
+    assert.match(failed.stdout, /^Failed: the failure topic \S+-error .*\n.* --from 1 /m);
+    const good = await publish(topic, 'good\n', '--failure-topic', errors, '--failure-topic', `${errors}s`);
+    assert.doesNotMatch(good.stdout, /wrote to/);
+    assert.match(good.stderr, /does not list the failure topic \S+-errors\./);
+    assert.deepEqual([unstated.code, failed.code, good.code], [0, 1, 0]);
+    assert.equal((await publish(topic, 'good\n', '--failure-topic', topic)).code, 2);
+    assert.equal((await run(['publish', topic, '--failure-topic', errors], 'good\n')).code, 2);
+  });
+
+  it('counts all messages that were committed after retries, and prints the command that reads them', async function () {
+    if (!isEddy()) this.skip();
+    const topic = await createTopic(clean);
+    const attempts = new Map<string, number>();
+    const consumer = await connectConsumer(clean, { groupId: unique('billing'), maxWaitTimeInMs: 50 });
+    await consumer.subscribe({ topic, fromBeginning: true });
+    const eachMessage = async ({ partition, message: { offset, value } }: EachMessagePayload) => {
+      const attempt = (attempts.get(offset) ?? 0) + 1;
+      attempts.set(offset, attempt);
+      if (String(value) === 'bad' && attempt < 5) consumer.seek({ topic, partition, offset });
+      else await consumer.commitOffsets([{ topic, partition, offset: String(Number(offset) + 1) }]);
+    };
+    await consumer.run({ autoCommit: false, eachMessage });
+    const { code, stdout } = await publish(topic, 'good\nbad\ngood\nbad\nbad\ngood\n');
+    assert.match(stdout, /Affected messages: at least 3\./);
+    const [, command = '', expression = ''] = /To read them, run: eddy (.*) "(.*)"/.exec(stdout) ?? [];
+    const messages = outputLines(await run([...command.split(' '), expression, '--format', 'json']));
+    assert.deepEqual(
+      messages.map((line) => JSON.parse(line).offset),
+      [1, 3, 4],
+    );
+    assert.equal(code, 1);
   });
 
   it('has an unknown outcome if a dead letter without an original is among linked ones', async function () {

@@ -4,6 +4,7 @@
  */
 import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
+import { commitsEarly } from '../clientFamily.ts';
 import type {
   ClientActivity,
   CommitSent,
@@ -182,8 +183,7 @@ export class DeliveryHistory {
 
   #addCommitRequest(commit: CommitSent): void {
     this.handovers.addCommitRequest(commit);
-    // By default, librdkafka stores an offset before the handler starts, and commits it on a timer.
-    if (commit.client.family === 'librdkafka') this.earlyCommitters.set(commit.groupId, 'known');
+    if (commitsEarly(commit.client)) this.earlyCommitters.set(commit.groupId, 'known');
     const recorders = this.find(commit)?.recorders;
     const recorder = recorders?.get(commit.groupId);
     if (recorders === undefined || recorder === undefined) return;

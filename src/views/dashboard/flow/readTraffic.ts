@@ -39,7 +39,7 @@ export async function readTraffic(
       members,
       processes: watcher.members.filter((member) => member.groupId === groupId),
     })),
-    publishers: publishers.map((publisher) => ({ ...publisher, rate: 0 })),
+    publishers: publishers.map((publisher) => ({ ...publisher, rate: 0, lastSentAt: undefined })),
     findings: [],
   };
 }

@@ -109,7 +109,7 @@ describe('an absent consumer', () => {
       const [group] = await new ProgressReader(service).addProgress([await service.describeGroup(groupId)]);
       return describeStatus(group?.progress ?? assert.fail('no progress'), englishLocalizer);
     };
-    const waiter = new OutcomeWaiter(service, topic);
+    const waiter = await OutcomeWaiter.start(service, { topic, groups: [], failureTopics: [] });
     const sent = new SentOffsets();
     for (const record of await service.produce([{ topic, value: Buffer.from('b') }])) sent.add(record);
     const outcomes = await waiter.wait(sent, { timeoutMs: 300, signal: new AbortController().signal });

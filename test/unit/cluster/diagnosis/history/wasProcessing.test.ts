@@ -29,6 +29,25 @@ describe('DeliveryHistory.wasProcessing', () => {
     assert.deepEqual(results, ['1,false', '1,true', '1,true']);
   });
 
+  for (const [family, clientId, isEarly] of [
+    ['librdkafka', 'shop', true],
+    ['platformatic', 'shop', true],
+    ['go', 'shop@laptop (github.com/segmentio/kafka-go)', true],
+    ['python', 'aiokafka-0.15.0', true],
+    ['python', 'kafka-python-3.0.13', false],
+    ['python', 'faust-0.15.6', false],
+    ['go', 'kgo', false],
+    ['go', 'sarama', false],
+    ['kafkajs', 'kafkajs', false],
+    ['java', 'consumer-billing-1', false],
+  ] as const)
+    it(`${isEarly ? 'expects' : 'does not expect'} early commits from ${family} as ${clientId}`, () => {
+      const { history } = new HistoryScenario();
+      const client = { connectionId: 1, clientId, family };
+      history.observe({ type: 'commitSent', at: 0, client, groupId: 'billing', ...message });
+      assert.equal(history.earlyCommitters.has('billing'), isEarly);
+    });
+
   it('needs one group that has received the message', () => {
     const scenario = new HistoryScenario();
     scenario.start().fetch(0, 1);

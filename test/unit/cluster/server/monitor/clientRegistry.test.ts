@@ -105,9 +105,10 @@ describe('ClientRegistry', () => {
     shop.send({ topic: 'deleted' });
     billing.send({ topic: 'payments' });
     billing.close();
+    const common = { clientId: 'kafkajs', rate: 2, lastSentAt: 0 };
     assert.deepEqual(registry.listPublishers(0), [
-      { clientId: 'kafkajs', topic: 'orders', rate: 2, isConnected: true, transactionalId: 'shop-1' },
-      { clientId: 'kafkajs', topic: 'payments', rate: 2, isConnected: false, transactionalId: undefined },
+      { ...common, topic: 'orders', isConnected: true, transactionalId: 'shop-1' },
+      { ...common, topic: 'payments', isConnected: false, transactionalId: undefined },
     ]);
   });
 
