@@ -80,13 +80,12 @@ export function notifyRestored(): void {
   showStatus(vscode.l10n.t('Kafka cluster restored'));
 }
 
-export function notifySeedInterrupted(): void {
-  void showNotice(
-    'warning',
-    vscode.l10n.t(
-      'The seed files did not finish before the cluster stopped. In its context menu, Reset and Snapshots > Reset Cluster deletes all messages and runs these files again.',
-    ),
+export async function notifySeedUnfinished(): Promise<void> {
+  const message = vscode.l10n.t(
+    'The seed files did not finish, and a start does not repeat them. A reset deletes all messages and runs these files again.',
   );
+  const reset = vscode.l10n.t('Reset Cluster…');
+  if ((await showNotice('warning', message, reset)) === reset) await runCommand('eddy.cluster.reset');
 }
 
 /** @param path the file that assigns `port` to a service */

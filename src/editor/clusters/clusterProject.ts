@@ -21,6 +21,7 @@ import {
 import { type FileSelection, selectStartFile } from '../../services/clusters/embedded/selectStartFile.ts';
 import { avoidDeniedRegistryPort } from '../../services/clusters/embedded/serverOptions.ts';
 import {
+  countBrokers,
   findRestartReason,
   listMovableBrokerPorts,
   planStart,
@@ -29,6 +30,7 @@ import {
   type StartSources,
   startsRegistry,
   usesDefaultRegistryPort,
+  withBrokerCount,
 } from '../../services/clusters/embedded/startPlan.ts';
 import { readAppliedFile, writeAppliedFile } from '../../services/project/appliedFile.ts';
 import type { ClusterFile } from '../../services/project/clusterFile.ts';
@@ -37,11 +39,11 @@ import { hasUnfinishedSeed, setUnfinishedSeed } from '../../services/project/see
 import type { ClusterConnection } from '../commands/clusterConnection.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { showNotice } from '../common/showNotice.ts';
-import { notifyRegistryMoved, notifySeedInterrupted, notifyStartFailed } from './clusterNotifications.ts';
+import { notifyRegistryMoved, notifySeedUnfinished, notifyStartFailed } from './clusterNotifications.ts';
 import { confirmFileChanges } from './lifecyclePrompts.ts';
 import { resolveDeniedRegistryPort } from './portConflict.ts';
 import { findProjectFile, listWorkspaceRoots, loadProjectFile, notifyFileError } from './projectFile.ts';
-import { listExplicitSettings, readClusterSettings } from './settings.ts';
+import { listExplicitSettings, readClusterSettings, readSettingSources } from './settings.ts';
 
 const registryMovedKey = 'eddy.cluster.registryMoved';
 
@@ -65,6 +67,8 @@ export class ClusterProject {
   #file: LoadedClusterFile | undefined;
   /** The sources of the last start. */
   #sources: StartSources | undefined;
+  /** The number of brokers of the last start, which the stored data can dictate. */
+  #brokerCount: number | undefined;
   #stored: StoredStart | undefined;
   /** The directory of the cluster's data, with the copy of the applied file. A temporary cluster has none. */
   #directory: string | undefined;
@@ -96,15 +100,20 @@ export class ClusterProject {
 
   /** Returns the reason why the running cluster must restart to match the file, if it must. */
   findRestartReason(file: LoadedClusterFile | undefined): RestartReason | undefined {
-    return this.#sources && findRestartReason(this.#sources, file);
+    if (this.#sources === undefined) return undefined;
+    const hasFile = (file ?? this.#sources.file) !== undefined;
+    if (hasFile && this.countBrokers(file) !== this.#brokerCount) return 'brokers';
+    return findRestartReason(withBrokerCount(this.#sources, this.#brokerCount), file);
+  }
+
+  /** Returns the number that the file and the current settings select. Undefined before the first start. */
+  countBrokers(file: LoadedClusterFile | undefined): number | undefined {
+    return this.#sources && countBrokers({ ...this.#sources, ...readSettingSources(), file });
   }
 
   /** Returns whether a start with this content and the current settings has a schema registry. */
   startsRegistry(content: ClusterFile): boolean {
-    return startsRegistry(content, {
-      settings: readClusterSettings(),
-      explicitSettings: listExplicitSettings(),
-    });
+    return startsRegistry(content, readSettingSources());
   }
 
   /** Makes the starts within `restart` use this file, whose changes the user has confirmed. */
@@ -143,12 +152,13 @@ export class ClusterProject {
       directory !== undefined && vscode.workspace.isTrusted ? await readAppliedFile(directory) : undefined;
     try {
       const persistence = place === 'disk' ? 'workspace' : 'none';
-      const configured = readClusterSettings();
-      const settings = { ...configured, persistence, brokers: brokerCount ?? configured.brokers } as const;
-      const explicitSettings = new Set(listExplicitSettings());
-      if (brokerCount !== undefined) explicitSettings.add('brokers');
+      const settings = { ...readClusterSettings(), persistence } as const;
+      const explicitSettings = listExplicitSettings();
       const base = { settings, explicitSettings, security, dataDirectory: storagePaths.dataDirectory };
+      // The user has selected the file in the attempt that has found the stored number of brokers.
+      const repeated = brokerCount === undefined ? undefined : { file: this.#file, brokerCount };
       const selection =
+        repeated ??
         this.#confirmed ??
         (await selectStartFile(base, {
           applied,
@@ -158,10 +168,11 @@ export class ClusterProject {
           confirmChanges: confirmFileChanges,
         }));
       if (selection === undefined) return undefined;
-      const sources = { ...base, ...selection };
+      const sources = withBrokerCount({ ...base, file: selection.file }, selection.brokerCount);
       const plan = planStart(sources, previous);
       if (sources.file !== undefined) log.info(`using ${sources.file.path}`);
       this.#sources = sources;
+      this.#brokerCount = plan.options.ports.length;
       this.#file = sources.file;
       this.#stored = applied && { applied, topics: plan.options.topics };
       const options = await this.#avoidServicePorts(sources, plan.options, previous !== undefined);
@@ -177,12 +188,10 @@ export class ClusterProject {
 
   /** Returns the number of brokers that a restart would use, or undefined if it is unknown. */
   async readBrokerCount(): Promise<number | undefined> {
-    if (this.#sources === undefined) return undefined;
-    const configured = { settings: readClusterSettings(), explicitSettings: listExplicitSettings() };
     const path = findProjectFile(this.#dependencies.log);
     try {
       const selection = this.#confirmed ?? { file: await loadOptionalFile(path) };
-      return planStart({ ...this.#sources, ...configured, ...selection }).options.ports.length;
+      return this.countBrokers(selection.file);
     } catch {
       // The start reports the invalid configuration.
       return undefined;
@@ -209,8 +218,8 @@ export class ClusterProject {
     if (file === undefined) return await this.markApplied(undefined);
     const plan = planPreparation(file, options, this.#stored);
     if (this.#stored !== undefined && hasUnfinishedSeed(this.#dependencies.storagePaths.dataDirectory))
-      notifySeedInterrupted();
-    await this.#setUnfinishedSeed(Boolean(plan.file.content.seed?.length));
+      void notifySeedUnfinished();
+    await this.setUnfinishedSeed(Boolean(plan.file.content.seed?.length));
     await this.markApplied(plan.fileToStore);
     if (
       options.schemaRegistryPort !== undefined &&
@@ -226,6 +235,7 @@ export class ClusterProject {
     const run = async (): Promise<void> => {
       const result = await executePreparation(plan, connection, signal, (warning) => log.warn(warning));
       if (result === 'pending') log.info(`${file.path} has pending changes`);
+      await this.setUnfinishedSeed(false);
     };
     const preparation = run().catch((error: unknown) => {
       if (signal.aborted) return;
@@ -235,9 +245,24 @@ export class ClusterProject {
     });
     await Promise.race([preparation, once(signal, 'abort')]);
     if (signal.aborted) return;
-    await this.#setUnfinishedSeed(false);
     // The side bar has read the ACLs and schemas before they were created.
     void runCommand('eddy.refresh');
+  }
+
+  /** Removes the messages, and runs the seed files of the applied file again. */
+  async reseed<Result>(
+    { service, registry }: ClusterConnection,
+    removeMessages: () => Promise<Result>,
+  ): Promise<Result> {
+    const { file } = this;
+    const target = { service, registry, log: (warning: string) => this.#dependencies.log.warn(warning) };
+    const { reseedCluster } = await import('../../services/project/seedCluster.ts');
+    const result = await reseedCluster(file, target, async () => {
+      await this.setUnfinishedSeed(Boolean(file?.content.seed?.length));
+      return await removeMessages();
+    });
+    await this.setUnfinishedSeed(false);
+    return result;
   }
 
   /** Call this before the cluster stops. Otherwise the stop would wait for the seed files. */
@@ -246,7 +271,7 @@ export class ClusterProject {
   }
 
   /** Never rejects, because the marker only selects a notification. */
-  async #setUnfinishedSeed(isUnfinished: boolean): Promise<void> {
+  async setUnfinishedSeed(isUnfinished: boolean): Promise<void> {
     if (this.#directory !== undefined) await setUnfinishedSeed(this.#directory, isUnfinished).catch(() => {});
   }
 

@@ -212,10 +212,7 @@ export class LocalCluster implements vscode.Disposable {
 
   /** Removes the messages, and runs the seed files again. Returns the retained topics of Kafka Connect. */
   async reset(): Promise<readonly string[]> {
-    const { service, registry } = await this.#requireEmbedded();
-    const target = { service, registry, log: (warning: string) => this.#log.warn(warning) };
-    const { reseedCluster } = await import('../../services/project/seedCluster.ts');
-    return await reseedCluster(this.project.file, target, () => this.#embedded.resetMessages());
+    return await this.project.reseed(await this.#requireEmbedded(), () => this.#embedded.resetMessages());
   }
 
   async saveSnapshot(path: string): Promise<void> {
@@ -227,6 +224,7 @@ export class LocalCluster implements vscode.Disposable {
   async restoreSnapshot(path: string): Promise<void> {
     await this.#requireEmbedded();
     await this.#embedded.manageData({ type: 'restoreSnapshot', path });
+    await this.project.setUnfinishedSeed(false);
     this.#update({ reconnects: true });
   }
 

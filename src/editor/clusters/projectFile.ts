@@ -4,9 +4,10 @@ import { dirname, join, resolve, sep } from 'node:path';
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
 import { listAncestors } from '../../base/files/listAncestors.ts';
-import { clusterFilePath } from '../../services/project/clusterFile.ts';
+import { type ClusterFile, clusterFilePath } from '../../services/project/clusterFile.ts';
 import { describeIgnoredFiles } from '../../services/project/describeIgnoredFiles.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
+import { readTextFile } from '../../services/run/textFile.ts';
 import type { UnusedClusterFile } from '../../views/sidebar/unusedClusterFileNodes.ts';
 import { isCanceled } from '../common/isCanceled.ts';
 import { showTextDocument } from '../common/openEditor.ts';
@@ -23,9 +24,7 @@ export function listWorkspaceRoots(): readonly string[] {
 /** Returns the cluster file of the first workspace folder that has one, unless the workspace is untrusted. */
 export function findProjectFile(log: vscode.LogOutputChannel): string | undefined {
   warnOfIgnoredFiles(log);
-  const [path, ...others] = listWorkspaceRoots()
-    .map((root) => join(root, clusterFilePath))
-    .filter(existsSync);
+  const [path, ...others] = listClusterFiles();
   if (path !== undefined && !vscode.workspace.isTrusted) {
     log.warn(`ignoring ${path}, because the workspace is not trusted`);
     return undefined;
@@ -44,6 +43,12 @@ export function findUnusedClusterFile(): UnusedClusterFile | undefined {
   return { path: join(root, clusterFilePath), rootUri: vscode.Uri.file(root) };
 }
 
+function listClusterFiles(): readonly string[] {
+  return listWorkspaceRoots()
+    .map((root) => join(root, clusterFilePath))
+    .filter(existsSync);
+}
+
 function warnOfIgnoredFiles(log: vscode.LogOutputChannel): void {
   for (const warning of listWorkspaceRoots().flatMap((root) => describeIgnoredFiles(root, vscode.l10n))) {
     if (shownWarnings.has(warning)) continue;
@@ -57,6 +62,27 @@ function warnOfIgnoredFiles(log: vscode.LogOutputChannel): void {
 export async function loadProjectFile(path: string): Promise<LoadedClusterFile> {
   const { loadCheckedFile } = await import('../../services/threads/projectBundle.ts');
   return await loadCheckedFile(path, vscode.l10n);
+}
+
+/**
+ * Returns the content of the workspace's cluster file with its unsaved edits, which a rename can leave. It is
+ * empty without a file.
+ * @param topic the only topic of interest. A file with errors counts as empty if it does not mention it.
+ * @throws {Error} if the file cannot be read or has errors
+ */
+export async function readEditedFile(topic?: string): Promise<ClusterFile> {
+  const path = vscode.workspace.isTrusted ? listClusterFiles()[0] : undefined;
+  if (path === undefined) return {};
+  const edited = vscode.workspace.textDocuments.find(({ uri, isDirty }) => isDirty && uri.fsPath === path);
+  const file = edited ? { text: edited.getText() } : await readTextFile(path, undefined, vscode.l10n);
+  if ('failure' in file) throw new Error(file.failure);
+  const { parseClusterFile } = await import('../../services/threads/projectBundle.ts');
+  const { content = {}, problems } = parseClusterFile(file.text, vscode.l10n);
+  const [problem] = problems;
+  if (problem === undefined || (topic !== undefined && !file.text.includes(`"${topic}`))) return content;
+  throw new Error(
+    vscode.l10n.t('Correct line {0} of {1} first: {2}', problem.line, clusterFilePath, problem.message),
+  );
 }
 
 /**

@@ -2,6 +2,7 @@
 import * as vscode from 'vscode';
 import type { DataPlace } from '../../services/clusters/embedded/lifecycleHost.ts';
 import type { ClusterSettings } from '../../services/clusters/embedded/serverOptions.ts';
+import type { SettingSources } from '../../services/clusters/embedded/startPlan.ts';
 
 export const clusterSection = 'eddy.cluster';
 
@@ -48,6 +49,10 @@ export function listExplicitSettings(): ReadonlySet<keyof ClusterSettings> {
       return readExplicit(section, key) !== undefined;
     }),
   );
+}
+
+export function readSettingSources(): SettingSources {
+  return { settings: readClusterSettings(), explicitSettings: listExplicitSettings() };
 }
 
 /** Returns undefined if no settings file has a value. */

@@ -20,7 +20,18 @@ import { withViewProgress } from '../common/progress.ts';
 import { showDialog, showStatus } from '../common/showNotice.ts';
 import { saveOpenFile } from './projectFolders.ts';
 
-export async function applyPendingChanges(local: LocalCluster, log: vscode.LogOutputChannel): Promise<void> {
+/** Runs `applyPendingChanges` for another command. */
+export type ApplyFirst = (reason: string) => Promise<boolean>;
+
+/**
+ * Returns false if the user cancels, or after notifying the user of a failure.
+ * @param reason explains why another command needs the changes
+ */
+export async function applyPendingChanges(
+  local: LocalCluster,
+  log: vscode.LogOutputChannel,
+  reason?: string,
+): Promise<boolean> {
   await local.pendingStart;
   const path = findProjectFile(log);
   await saveOpenFile(path);
@@ -32,12 +43,15 @@ export async function applyPendingChanges(local: LocalCluster, log: vscode.LogOu
     if (connection === undefined || comparison === undefined)
       throw new Error(vscode.l10n.t('The embedded cluster is not running in this window. Start it first.'));
     const owner = status.kind === 'attached' ? (status.services?.project?.name ?? status.owner) : undefined;
-    if (comparison.changes.length === 0) showNoChanges(comparison);
-    else {
-      if (!(await confirmChanges(comparison, discardsData(local, comparison.restart), owner))) return;
+    if (comparison.changes.length === 0) {
+      if (reason === undefined) showNoChanges(comparison);
+    } else {
+      if (!(await confirmChanges(comparison, discardsData(local, comparison.restart), owner, reason)))
+        return false;
       if (local.connection !== connection)
         throw new Error(vscode.l10n.t('The cluster stopped or restarted during the prompt. Try again.'));
-      if (!(await withViewProgress(() => applyComparison(local, file, comparison, vscode.l10n)))) return;
+      if (!(await withViewProgress(() => applyComparison(local, file, comparison, vscode.l10n))))
+        return false;
       for (const { text } of comparison.changes) log.info(`applied ${clusterFilePath}: ${text}`);
       showStatus(
         nameLocalCluster(
@@ -46,12 +60,15 @@ export async function applyPendingChanges(local: LocalCluster, log: vscode.LogOu
         ),
       );
     }
-    if (owner !== undefined && file !== undefined) await offerSeeds(file, connection, log);
+    if (owner !== undefined && file !== undefined && reason === undefined)
+      await offerSeeds(file, connection, log);
+    return true;
   } catch (error) {
     if (path === undefined) throw error;
-    void notifyFileError(error, path, log, (reason) =>
-      vscode.l10n.t('Could not apply {0}: {1}', clusterFilePath, reason),
+    void notifyFileError(error, path, log, (cause) =>
+      vscode.l10n.t('Could not apply {0}: {1}', clusterFilePath, cause),
     );
+    return false;
   }
 }
 
@@ -92,9 +109,11 @@ async function confirmChanges(
   comparison: FileComparison,
   losesData: boolean,
   owner: string | undefined,
+  reason: string | undefined,
 ): Promise<boolean> {
   const { restart } = comparison;
   const paragraphs = [formatPendingChanges(comparison, vscode.l10n)];
+  if (reason !== undefined) paragraphs.unshift(reason);
   if (losesData) paragraphs.push(vscode.l10n.t('The cluster restarts, and all its data is lost.'));
   else if (restart !== undefined) paragraphs.push(vscode.l10n.t('The cluster restarts with its data.'));
   const question =

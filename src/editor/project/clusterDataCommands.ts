@@ -1,8 +1,10 @@
 /** The commands that reset the embedded cluster, and save and restore its snapshots. */
+import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';
 import { findSnapshot, type SnapshotStore } from '../../services/clusters/embedded/snapshotStore.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import { nameLocalCluster } from '../clusters/nameLocalCluster.ts';
+import { readEditedFile } from '../clusters/projectFile.ts';
 import { embeddedId } from '../commands/clusterConnection.ts';
 import type { CommandCluster } from '../commands/commandCluster.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -11,9 +13,10 @@ import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { input, loadForPrompt, toInputError } from '../common/quickInputs.ts';
 import { showNotice, showStatus } from '../common/showNotice.ts';
+import type { ApplyFirst } from './applyPendingChanges.ts';
 import { pickSnapshot } from './pickSnapshot.ts';
 
-export function clusterDataCommands(local: LocalCluster, store: SnapshotStore) {
+export function clusterDataCommands(local: LocalCluster, store: SnapshotStore, applyFirst: ApplyFirst) {
   const embeddedOnly =
     (run: (local: LocalCluster, store: SnapshotStore) => Promise<void>) =>
     async ({ id }: CommandCluster) => {
@@ -26,13 +29,18 @@ export function clusterDataCommands(local: LocalCluster, store: SnapshotStore) {
       );
     };
   return {
-    'eddy.cluster.reset': embeddedOnly(reset),
+    'eddy.cluster.reset': embeddedOnly(() => reset(local, applyFirst)),
     'eddy.cluster.saveSnapshot': embeddedOnly(saveSnapshot),
     'eddy.cluster.restoreSnapshot': embeddedOnly(restoreSnapshot),
   } satisfies Handlers;
 }
 
-async function reset(local: LocalCluster): Promise<void> {
+async function reset(local: LocalCluster, applyFirst: ApplyFirst): Promise<void> {
+  const { seed = [] } = await readEditedFile();
+  if (!isDeepStrictEqual(seed, local.projectFile?.content.seed ?? [])) {
+    const reason = vscode.l10n.t('The list of seed files has changed. Apply it before the reset.');
+    if (!(await applyFirst(reason))) return;
+  }
   const sentences = [
     vscode.l10n.t(
       'All messages are deleted permanently. Topics, schemas, connectors, and client connections remain.',

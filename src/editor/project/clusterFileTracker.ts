@@ -9,6 +9,7 @@ import {
   compareClusterFile,
   type FileComparison,
 } from '../../services/clusters/embedded/compareClusterFile.ts';
+import { listOverrides } from '../../services/clusters/embedded/listOverrides.ts';
 import { formatPendingChanges, hasDeletingChange } from '../../services/clusters/embedded/pendingChanges.ts';
 import { affectsSchemas } from '../../services/project/affectsSchemas.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
@@ -16,6 +17,7 @@ import type { LoadedClusterFile } from '../../services/project/loadClusterFile.t
 import type { CommandId } from '../../views/commands/table.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import { findProjectFile, loadProjectFile } from '../clusters/projectFile.ts';
+import { clusterSection, readSettingSources } from '../clusters/settings.ts';
 import type { LensPacer } from '../common/lensPacer.ts';
 
 const debounceMs = 200;
@@ -56,6 +58,9 @@ export class ClusterFileTracker implements vscode.Disposable {
       // These events can select a cluster file without changing one.
       vscode.workspace.onDidGrantWorkspaceTrust(schedule),
       vscode.workspace.onDidChangeWorkspaceFolders(schedule),
+      vscode.workspace.onDidChangeConfiguration(
+        (event) => event.affectsConfiguration(clusterSection) && schedule(),
+      ),
       // The cluster can change too.
       vscode.window.onDidChangeActiveTextEditor(
         (editor) => editor?.document.uri.path.endsWith(clusterFilePath) && schedule(),
@@ -106,7 +111,16 @@ export class ClusterFileTracker implements vscode.Disposable {
 
   #getLenses(uri: vscode.Uri): vscode.CodeLens[] {
     if (this.#lens?.path !== uri.fsPath) return [];
-    return [new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), this.#lens.command)];
+    const overrides = listOverrides(this.#file?.content ?? {}, readSettingSources(), vscode.l10n).map(
+      ({ setting, label, explanation }) => ({
+        title: `$(gear) ${label}`,
+        tooltip: explanation,
+        command: 'workbench.action.openSettings',
+        arguments: [setting],
+      }),
+    );
+    const range = new vscode.Range(0, 0, 0, 0);
+    return [this.#lens.command, ...overrides].map((command) => new vscode.CodeLens(range, command));
   }
 }
 

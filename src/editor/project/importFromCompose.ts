@@ -3,8 +3,12 @@
 import { relative } from 'node:path';
 import * as vscode from 'vscode';
 import { formatLimitedList } from '../../base/text/formatLimitedList.ts';
+import { listOverrides } from '../../services/clusters/embedded/listOverrides.ts';
+import type { ClusterFile } from '../../services/project/clusterFile.ts';
 import type { ImportReport } from '../../services/project/compose/describeImport.ts';
+import { defaultPort, getRegistryPort } from '../../services/project/mergeServerOptions.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
+import { readSettingSources } from '../clusters/settings.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { showTextDocument } from '../common/openEditor.ts';
@@ -54,9 +58,17 @@ export async function importFromCompose(
   project.writeProjectFiles(root, project.formatProjectFiles(result, vscode.l10n), vscode.l10n);
   await showClusterFile(source.folder);
   const report = project.describeImport(root, result, vscode.l10n);
-  void notifyImported({ ...report, warnings: report.warnings.concat(imported.unservedWarning ?? []) });
+  const warnings = describeOverrides(result.content).concat(report.warnings, imported.unservedWarning ?? []);
+  void notifyImported({ ...report, warnings });
   warnOfRegistryLoss(local, source.folder, result.content);
   await startCluster(local, source.folder);
+}
+
+/** The services of the project also rely on the default ports, which the imported file omits. */
+function describeOverrides(content: ClusterFile): string[] {
+  const port = getRegistryPort(content);
+  const expected = { port: defaultPort, ...content, schemaRegistry: port !== undefined && { port } };
+  return listOverrides(expected, readSettingSources(), vscode.l10n).map(({ explanation }) => explanation);
 }
 
 function toComposeFile(resource: unknown): ComposeFile | undefined {

@@ -46,11 +46,13 @@ export function registerProject(
   );
   const terminal = registerTerminalCommand(context, log);
   const snapshots = new SnapshotStore(local.storagePaths.snapshotDirectory, vscode.l10n);
+  const apply = (reason?: string) =>
+    applyPendingChanges(local, log, reason).finally(() => tracker.schedule());
   return {
     'eddy.project.importCompose': (resource) => importFromCompose(names, local, resource),
     'eddy.project.saveCluster': (cluster) => saveClusterAsFile(cluster, local),
-    'eddy.project.apply': () => applyPendingChanges(local, log).finally(() => tracker.schedule()),
-    ...clusterDataCommands(local, snapshots),
+    'eddy.project.apply': () => apply(),
+    ...clusterDataCommands(local, snapshots, apply),
     'eddy.mcp.copyConfiguration': () => copyMcpConfiguration(terminal.launchers),
     ...terminal.handlers,
   } satisfies Handlers;

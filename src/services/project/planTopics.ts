@@ -2,20 +2,26 @@
 import type { Localizer } from '../../base/localizer.ts';
 import type { ConfigEntry } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
+import { isEddyCluster } from '../../client/connection/metadata.ts';
+import { unlessForbidden } from '../../client/errors.ts';
+import type { ClusterInfo } from '../../client/model.ts';
 import { planConfigChange } from '../admin/configChange.ts';
 import { isDefaultUnknown } from '../admin/inheritedValue.ts';
 import type { PlannedTopic } from '../admin/plannedTopics.ts';
 import type { ClusterFile, ClusterFileTopic, ConfigValues } from './clusterFile.ts';
 import type { ClusterChange, ClusterPlan } from './clusterPlan.ts';
 
+type DeclaredTopics = NonNullable<ClusterFile['topics']>;
+
 /** @param applied see `planClusterFile` */
 export async function planTopics(
-  { topics = {} }: ClusterFile,
+  { topics: declared = {} }: ClusterFile,
   service: ClusterService,
   applied: ClusterFile | undefined,
   l10n: Localizer,
 ): Promise<readonly ClusterPlan[]> {
   const cluster = await service.metadata();
+  const topics = await capReplicas(declared, cluster, service);
   const existing = new Map(cluster.topics.map((topic) => [topic.name, topic]));
   const names = Object.keys(topics).filter((name) => existing.has(name));
   // Only the reset of a config needs its default.
@@ -44,6 +50,26 @@ export function planTopicCreation(name: string, topic: ClusterFileTopic): Cluste
   const { partitions, replicationFactor } = topic;
   const configs = Object.fromEntries(listConfigs(topic.configs));
   return { kind: 'createTopic', topic: name, partitions, replicationFactor, configs };
+}
+
+/** An Eddy cluster can have fewer brokers than the file declares. Its start caps the replicas too. */
+async function capReplicas(
+  topics: DeclaredTopics,
+  cluster: ClusterInfo,
+  service: ClusterService,
+): Promise<DeclaredTopics> {
+  const exceeds = ({ replicationFactor = 0 }: ClusterFileTopic, count: number) => replicationFactor > count;
+  const needsCap = Object.values(topics).some((topic) => exceeds(topic, cluster.brokers.length));
+  if (!needsCap || !isEddyCluster(cluster)) return topics;
+  // The metadata omits the brokers that are down. All brokers of Eddy are voters.
+  const brokerCount = (await unlessForbidden(service.admin.describeQuorum()))?.voters.length;
+  if (brokerCount === undefined) return topics;
+  return Object.fromEntries(
+    Object.entries(topics).map(([name, topic]) => [
+      name,
+      exceeds(topic, brokerCount) ? { ...topic, replicationFactor: brokerCount } : topic,
+    ]),
+  );
 }
 
 function planPartitions(

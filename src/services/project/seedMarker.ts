@@ -6,7 +6,7 @@ import { readFile, rm, writeFile } from '../../base/files/retryingFs.ts';
 
 /** Contains the ID of the cluster whose seed files have run. */
 const fileName = '.seeded';
-/** Exists while the editor runs the seed files. */
+/** Exists while the editor runs the seed files, and after they have failed. */
 const unfinishedName = '.seeding';
 
 export async function isSeeded(directory: string, clusterId: string): Promise<boolean> {

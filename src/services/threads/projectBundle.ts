@@ -21,6 +21,7 @@ export { findExistingFiles, formatProjectFiles, writeProjectFiles } from '../pro
 export { listServicePorts } from '../project/compose/listServicePorts.ts';
 export { describeAsClusterFile } from '../project/describeAsClusterFile.ts';
 export { formatClusterFile } from '../project/formatClusterFile.ts';
+export { parseClusterFile } from '../project/parseClusterFile.ts';
 
 export const configChecks = { broker: validateBrokerConfig, topic: validateTopicConfig };
 

@@ -8,7 +8,7 @@ import {
   type TargetCluster,
 } from '../../project/clusterPlan.ts';
 import type { LoadedClusterFile } from '../../project/loadClusterFile.ts';
-import { listSettingChanges, type PendingChanges } from './pendingChanges.ts';
+import { describeBrokerChange, listSettingChanges, type PendingChanges } from './pendingChanges.ts';
 import type { RestartReason } from './startPlan.ts';
 
 /** The part of the window's local cluster that a comparison reads. */
@@ -22,6 +22,8 @@ export interface ComparedCluster {
     /** The cluster file as it was last applied. */
     readonly file: LoadedClusterFile | undefined;
     findRestartReason(file: LoadedClusterFile | undefined): RestartReason | undefined;
+    /** Returns the number of brokers that the file and the current settings select. */
+    countBrokers(file: LoadedClusterFile | undefined): number | undefined;
     startsRegistry(content: ClusterFile): boolean;
   };
 }
@@ -50,11 +52,14 @@ export async function compareClusterFile(
     const { listCreations } = await import('./listCreations.ts');
     creations = listCreations(file.content, project.startsRegistry(file.content), l10n);
   } else if (file !== undefined) {
-    const { planForRunningCluster } = await import('./planForRunningCluster.ts');
+    const { planClusterFile } = await import('../../project/applyClusterFile.ts');
     const target = { service: connection.service, registry: connection.registry, l10n };
-    plan = await planForRunningCluster(file, target, applied, control.nodes.length);
+    plan = await planClusterFile(file, target, applied);
   }
   const changes = [
+    ...(restart === 'brokers'
+      ? [describeBrokerChange(control.nodes.length, project.countBrokers(file), l10n)]
+      : []),
     ...(applied === undefined ? [] : listSettingChanges(applied, file?.content ?? {}, restart, l10n)),
     ...creations.map((text) => ({ text, canDeleteMessages: false })),
     ...plan.changes.map((change) => ({

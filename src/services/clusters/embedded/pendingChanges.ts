@@ -36,7 +36,19 @@ const keysWithRestart = [
   'disabledRules',
 ] as const;
 
-/** Lists the changes of the keys that the cluster cannot report, which excludes topics, schemas and ACLs. */
+/** The numbers are those of the cluster, because its data or a setting can override the file. */
+export function describeBrokerChange(
+  before: number,
+  after: number | undefined,
+  l10n: Localizer,
+): PendingChange {
+  return {
+    text: l10n.t('set {0}', formatConfigChange('brokers', before, after, l10n)),
+    canDeleteMessages: true,
+  };
+}
+
+/** Lists the changes of the keys that the cluster cannot report, unlike brokers, topics, schemas and ACLs. */
 export function listSettingChanges(
   before: ClusterFile,
   after: ClusterFile,
@@ -48,13 +60,12 @@ export function listSettingChanges(
       .filter((key) => !isDeepStrictEqual(before[key], after[key]))
       .map((key) => ({ text: l10n.t('change "{0}"', key), canDeleteMessages: false }));
   if (restart === undefined) return listKeys(keysWithoutRestart);
-  const numbers = (['brokers', 'port'] as const)
-    .filter((key) => before[key] !== after[key])
-    .map((key) => ({
-      text: l10n.t('set {0}', formatConfigChange(key, before[key], after[key], l10n)),
-      canDeleteMessages: key === 'brokers' && restart === 'brokers',
-    }));
-  const changes = [...numbers, ...listConfigChanges(before, after, l10n), ...listKeys(keysWithRestart)];
+  const changes = [...listConfigChanges(before, after, l10n), ...listKeys(keysWithRestart)];
+  if (before.port !== after.port) {
+    const text = l10n.t('set {0}', formatConfigChange('port', before.port, after.port, l10n));
+    changes.unshift({ text, canDeleteMessages: false });
+  }
+  if (restart === 'brokers') return [...changes, ...listKeys(keysWithoutRestart)];
   // The first schema starts the registry, and the first ACL starts the authorizer.
   if (changes.length === 0) changes.push(...listKeys(['schemas', 'acls']));
   if (changes.length === 0) changes.push({ text: l10n.t('restart the cluster'), canDeleteMessages: false });

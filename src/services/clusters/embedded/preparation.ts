@@ -57,8 +57,8 @@ export async function executePreparation(
 ): Promise<'prepared' | 'pending'> {
   signal.throwIfAborted();
   if (previous !== undefined) {
-    const { planForRunningCluster } = await import('./planForRunningCluster.ts');
-    const plan = await planForRunningCluster(file, target, previous, options.ports.length);
+    const { planClusterFile } = await import('../../project/applyClusterFile.ts');
+    const plan = await planClusterFile(file, target, previous);
     if (plan.changes.length > 0) return 'pending';
   }
   const { prepareCluster } = await import('../../project/prepareCluster.ts');

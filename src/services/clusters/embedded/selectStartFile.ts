@@ -7,11 +7,13 @@ import type { Localizer } from '../../../base/localizer.ts';
 import type { AppliedFile } from '../../project/appliedFile.ts';
 import type { LoadedClusterFile } from '../../project/loadClusterFile.ts';
 import { listSettingChanges, type PendingChange } from './pendingChanges.ts';
-import { findRestartReason, type StartSources } from './startPlan.ts';
+import { countBrokers, findRestartReason, type StartSources } from './startPlan.ts';
 
 export interface FileSelection {
   /** Undefined starts the cluster without a cluster file. */
   readonly file: LoadedClusterFile | undefined;
+  /** Overrides the number of brokers of `file`. */
+  readonly brokerCount?: number | undefined;
 }
 
 export interface StartFileOptions {
@@ -44,6 +46,9 @@ export async function selectStartFile(
     if (unchanged === undefined || disabledRules === undefined) return { file: unchanged };
     return { file: { ...unchanged, content: { ...unchanged.content, disabledRules } } };
   }
+  // The start prompts if the data does not fit this number. Only a cluster without data gets the whole file.
+  if (restart === 'brokers')
+    return { file: unchanged, brokerCount: countBrokers({ ...sources, file: current }) };
   const changes = listSettingChanges(previous?.content ?? {}, current?.content ?? {}, restart, l10n);
   const choice = await confirmChanges(changes);
   if (choice === undefined) return undefined;

@@ -24,6 +24,8 @@ export interface StartSources {
   readonly dataDirectory: string;
 }
 
+export type SettingSources = Pick<StartSources, 'settings' | 'explicitSettings'>;
+
 export interface StartPlan {
   readonly options: ServerOptions;
   /** Includes the file's users, except in `listener`, which describes only the settings. */
@@ -56,10 +58,21 @@ export function planStart(sources: StartSources, previous?: ServerOptions): Star
   };
 }
 
+export function countBrokers(sources: StartSources): number {
+  return resolveOptions(sources).ports.length;
+}
+
+/** Overrides the number of brokers of the settings and the file, unless `brokers` is undefined. */
+export function withBrokerCount(sources: StartSources, brokers: number | undefined): StartSources {
+  if (brokers === undefined) return sources;
+  const explicitSettings = new Set(sources.explicitSettings).add('brokers');
+  return { ...sources, settings: { ...sources.settings, brokers }, explicitSettings };
+}
+
 /** Returns whether a cluster that starts with this content has a schema registry. */
 export function startsRegistry(
   content: ClusterFile,
-  { settings, explicitSettings }: Pick<StartSources, 'settings' | 'explicitSettings'>,
+  { settings, explicitSettings }: SettingSources,
 ): boolean {
   if (!usesRegistrySetting(content, explicitSettings)) return getRegistryPort(content) !== undefined;
   return toServerOptions(settings, '').schemaRegistryPort !== undefined;

@@ -1,8 +1,10 @@
 /** Tests overlapping commands and the cluster file of a window, with real brokers and a fake VS Code. */
 import assert from 'node:assert/strict';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findFreePortRange } from '../../../../scripts/codeServer.ts';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
+import { compareClusterFile } from '../../../../src/services/clusters/embedded/compareClusterFile.ts';
 import { resolveDataPaths } from '../../../../src/services/clusters/embedded/dataPaths.ts';
 import { noSecurity } from '../../../../src/services/clusters/embedded/embeddedSecurity.ts';
 import { loadClusterFile } from '../../../../src/services/project/loadClusterFile.ts';
@@ -22,6 +24,7 @@ const { LocalCluster } = await import('../../../../src/editor/clusters/localClus
 const { registerClusterCommands } = await import('../../../../src/editor/clusters/clusterCommands.ts');
 const { ClusterFileTracker } = await import('../../../../src/editor/project/clusterFileTracker.ts');
 const { applyPendingChanges } = await import('../../../../src/editor/project/applyPendingChanges.ts');
+const { clusterDataCommands } = await import('../../../../src/editor/project/clusterDataCommands.ts');
 
 const workerFile = join(import.meta.dirname, '../../../../src/cluster/server/worker.ts');
 const slowSeed = `PRODUCER
@@ -253,4 +256,124 @@ describe('LocalCluster', () => {
       assert.deepEqual(await client.read('orders'), ['0:a']);
     });
   }
+
+  describe('with a seed file', () => {
+    const content = { topics: { orders: { partitions: 1 } }, seed: ['first.kafka'] };
+    const writeSeed = (name: string, text: string) =>
+      writeFileSync(join(root(), 'shop', name), `PRODUCER\ntopic: orders\n${text}`);
+    const listWarnings = () => user.messages.splice(0).filter((message) => message.startsWith('warning:'));
+
+    async function startWithFailedSeed(): Promise<InstanceType<typeof LocalCluster>> {
+      selectProject('shop', content);
+      writeSeed('first.kafka', 'partition: 7\na');
+      const local = openWindow();
+      await local.start();
+      assert.match(user.messages.join('\n'), /some of its data is missing/);
+      writeSeed('first.kafka', 'a');
+      return local;
+    }
+
+    it('reports at the next start that the seed has failed', async () => {
+      const local = await startWithFailedSeed();
+      await local.restart();
+      assert.match(listWarnings().join('\n'), /^warning: The seed files did not finish.*$/);
+    });
+
+    it('reports nothing once a reset has run the corrected file', async () => {
+      const local = await startWithFailedSeed();
+      await local.reset();
+      await local.restart();
+      assert.deepEqual(listWarnings(), []);
+      assert.deepEqual(await new RawClient(port).read('orders'), ['0:a']);
+    });
+
+    it('offers Apply before a reset if the seed list is pending', async () => {
+      selectProject('shop', content);
+      writeSeed('first.kafka', 'a');
+      const local = openWindow();
+      await local.start();
+      renameSync(join(root(), 'shop', 'first.kafka'), join(root(), 'shop', 'renamed.kafka'));
+      writeSeed('second.kafka', 'b');
+      selectProject('shop', { ...content, seed: ['renamed.kafka', 'second.kafka'] });
+      const handlers = clusterDataCommands(local, stub, (reason) => applyPendingChanges(local, stub, reason));
+      const reset = async (button: string): Promise<string> => {
+        Object.assign(user, { selects: button, messages: [] });
+        await handlers['eddy.cluster.reset']({ id: 'embedded' } as never);
+        return user.messages.join('\n');
+      };
+      assert.match(await reset('Reset'), /^information: Apply .* to the embedded cluster\?$/);
+      assert.match(await reset('Apply'), /Applied .*\nwarning: Reset the embedded cluster\?$/);
+      assert.match(await reset('Reset'), /^warning: Reset .*\nstatus: The cluster was reset$/);
+      assert.deepEqual(await new RawClient(port).read('orders'), ['1:a', '2:b']);
+    });
+  });
+
+  describe('with another number of brokers', () => {
+    const question = 'warning: The number of brokers of the embedded cluster has changed from 1 to 2.';
+    const listDialogs = () => user.messages.splice(0).filter((message) => !message.startsWith('status:'));
+    const configs = { 'message.max.bytes': 500_000 };
+
+    async function startWithData(): Promise<InstanceType<typeof LocalCluster>> {
+      user.settings = { ...user.settings, 'eddy.cluster.brokers': undefined };
+      selectProject('shop', { brokers: 1 });
+      const local = openWindow();
+      await local.start();
+      await new RawClient(port).createTopic('orders', {});
+      return local;
+    }
+
+    async function listPending(local: InstanceType<typeof LocalCluster>): Promise<readonly string[]> {
+      const file = await loadClusterFile(join(root(), 'shop', '.eddy', 'cluster.json'));
+      const comparison = await compareClusterFile(local, file, englishLocalizer);
+      return comparison?.changes.map(({ text }) => text) ?? assert.fail('the cluster is not running');
+    }
+
+    for (const command of ['start', 'restart'] as const) {
+      it(`prompts once at a ${command}, and leaves the file pending until the data is deleted`, async () => {
+        const local = await startWithData();
+        selectProject('shop', { brokers: 2, configs });
+        const run = async (button: string): Promise<void> => {
+          if (command === 'start') await local.stop();
+          user.selects = button;
+          await local[command]();
+          assert.deepEqual(listDialogs(), [question]);
+        };
+        await run('Start with Saved Data');
+        assert.deepEqual(await new RawClient(port).topics(), ['orders']);
+        assert.deepEqual(await listPending(local), [
+          'set brokers: 1 -> 2',
+          'set broker config message.max.bytes: not set -> 500000',
+        ]);
+        await run('Delete Data and Start');
+        assert.deepEqual([local.embedded?.nodes.length, await listPending(local)], [2, []]);
+      });
+    }
+
+    it('leaves the number of a setting pending, also after a reload', async () => {
+      const local = await startWithData();
+      user.settings = { ...user.settings, 'eddy.cluster.brokers': 2 };
+      user.selects = 'Start with Saved Data';
+      await local.restart();
+      assert.deepEqual([listDialogs(), await listPending(local)], [[question], ['set brokers: 1 -> 2']]);
+      await local.close();
+      const reloaded = openWindow();
+      await reloaded.pendingStart;
+      assert.deepEqual(await listPending(reloaded), ['set brokers: 1 -> 2']);
+      user.selects = 'Delete Data and Apply';
+      await applyPendingChanges(reloaded, stub);
+      assert.deepEqual([reloaded.embedded?.nodes.length, await listPending(reloaded)], [2, []]);
+    });
+
+    it('applies no other change without a prompt if the new number fits the data', async () => {
+      user.settings = { ...user.settings, 'eddy.cluster.brokers': 1 };
+      selectProject('shop', { brokers: 2 });
+      const local = openWindow();
+      await local.start();
+      await local.stop();
+      user.settings = { ...user.settings, 'eddy.cluster.brokers': undefined };
+      selectProject('shop', { brokers: 1, configs });
+      await local.start();
+      assert.deepEqual(await listPending(local), ['set broker config message.max.bytes: not set -> 500000']);
+    });
+  });
 });

@@ -138,7 +138,7 @@ describe('a cluster file', () => {
     const content = {
       topics: {
         a: { partitions: 2, configs: { 'retention.ms': 2000 } },
-        b: { partitions: 1, replicationFactor: 2 },
+        b: { partitions: 1 },
       },
     };
     const { changes, notes } = await provision(content);
@@ -146,7 +146,7 @@ describe('a cluster file', () => {
       'add partitions to topic a (1 -> 2)',
       'set configs of topic a (retention.ms: 1000 -> 2000)',
     ]);
-    assert.match(notes.join('\n'), /^Topic b has 3 partitions.*\nTopic b has the replication factor 1/);
+    assert.match(notes.join('\n'), /^Topic b has 3 partitions.*$/);
     assert.deepEqual(await plan(content), { changes: [], notes, isIncomplete: true });
     assert.deepEqual(await plan({ topics: { c: {} } }), emptyPlan);
   });
@@ -182,13 +182,13 @@ describe('a cluster file', () => {
   it('localizes the notes', async () => {
     await provision({ topics: { a: { partitions: 2 } }, schemas: { s: 'v2.avsc' } });
     const file = toFile({
-      topics: { a: { partitions: 1, replicationFactor: 2 } },
+      topics: { a: { partitions: 1 } },
       schemas: { s: ['v1.avsc', 'v2.avsc'] },
     });
     const l10n = { t: () => 'translated' };
     for (const registry of [target.registry, undefined]) {
       const { notes } = await planClusterFile(file, { ...target, registry, l10n });
-      assert.deepEqual(notes, ['translated', 'translated', 'translated']);
+      assert.deepEqual(notes, ['translated', 'translated']);
     }
   });
 

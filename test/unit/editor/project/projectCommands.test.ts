@@ -285,7 +285,7 @@ describe('the project commands', () => {
         saveSnapshot: mock.fn(async (path: string) => writeFileSync(path, '')),
       };
       const store = new SnapshotStore(root, englishLocalizer);
-      return { local, handlers: clusterDataCommands(local as never, store) };
+      return { local, handlers: clusterDataCommands(local as never, store, async () => true) };
     }
 
     it('resets only after confirmation', async () => {

@@ -90,7 +90,12 @@ describe('a changed cluster file', () => {
 
   it('stays pending in the side bar while an attached cluster has no registry for its schemas', async () => {
     const listRows = async (content: ClusterFile) => {
-      const project = { file: undefined, findRestartReason: () => undefined, startsRegistry: () => false };
+      const project = {
+        file: undefined,
+        findRestartReason: () => undefined,
+        countBrokers: () => 1,
+        startsRegistry: () => false,
+      };
       const attached = { connection: { service }, embedded: undefined, control: server, project };
       const comparison = await compareClusterFile(attached, toFile(content), englishLocalizer);
       // The lens and the dialog count the notes, so the advice must not be one.
@@ -115,13 +120,14 @@ describe('a changed cluster file', () => {
       const project = {
         file: undefined,
         findRestartReason: () => 'brokers' as const,
+        countBrokers: () => 2,
         startsRegistry: () => hasRegistry,
       };
       const cluster = { connection: { service }, embedded: server, project };
       return (await compareClusterFile(cluster, file, englishLocalizer))?.changes.map(({ text }) => text);
     };
     const changes = [
-      'set brokers: not set -> 2',
+      'set brokers: 1 -> 2',
       'create topic orders (partitions: 4)',
       'register v1.avsc in subject orders-value',
       'register v2.avsc in subject orders-value',
@@ -159,6 +165,7 @@ describe('a changed cluster file', () => {
         project: {
           file: toFile(withRetention(600_000)),
           findRestartReason: () => restartReason,
+          countBrokers: () => 2,
           startsRegistry: () => false,
           startWith: (_file, restart) => restart(),
           markApplied: async () => void calls.push('markApplied'),
