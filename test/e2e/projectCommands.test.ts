@@ -268,7 +268,7 @@ describe('the commands of findings and of the cluster file', function () {
     await closeDialog(editor.page, 'Merge');
     await editor.page.locator('.notification-toast', { hasText: 'from the cluster, in payments' }).waitFor();
     const merged =
-      /pending segment\.ms of topic payments.*"partitions": 4.*"retention\.ms": 60000.*"segment\.ms": 90000/s;
+      /Conflict in segment\.ms of topic payments.*"partitions": 4.*"retention\.ms": 60000.*"segment\.ms": 90000/s;
     assert.match(editor.readFile(clusterFilePath), merged);
   });
 });

@@ -1,13 +1,13 @@
 /**
- * Follows an Avro topic from Save Cluster through a merge, a registry outage and a rename. The tests depend on
- * each other.
+ * Follows an Avro topic from Save Cluster through a merge, a registry outage, a rename and its removals.
+ * The tests depend on each other.
  */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { parse } from 'jsonc-parser';
 import { type ClusterFile, clusterFilePath } from '../../src/services/project/clusterFile.ts';
 import { waitForEqual } from '../browser/reach.ts';
-import { closeDialog } from './commandEffects.ts';
+import { closeDialog, pickLabel } from './commandEffects.ts';
 import { CommandWorkbench } from './commandWorkbench.ts';
 import {
   dashboardFrame,
@@ -110,5 +110,35 @@ describe('a project file that Eddy has saved', function () {
     editor.writeFile('parcel.kafka', `PRODUCER\ntopic: ${renamed}\n{"city": "Busan"}\n`);
     await runCli('run', 'parcel.kafka');
     assert.match(await runCli('read', renamed, '--raw', '--format', 'json'), /AAAAAAEK|\\u0001\\nBusan/);
+  });
+
+  it('lists the removals of both sides, and follows only the selected ones', async () => {
+    const { page } = editor;
+    const list = page.locator('.quick-input-widget:visible');
+    const merge = async (offers: readonly string[], selected: readonly string[]): Promise<void> => {
+      await runCommand(page, 'Notifications: Clear All Notifications');
+      await runCommand(page, 'Eddy: Save Cluster as Project File');
+      await closeDialog(page, 'Merge');
+      await waitForEqual(() => list.locator('.label-name:visible').allInnerTexts(), offers);
+      await list.getByText('0 Selected').waitFor();
+      await page.screenshot({ path: join(screenshotDir, 'merge-removals.png') });
+      for (const label of selected) await pickLabel(page, label);
+      await list.getByRole('button', { name: 'OK' }).click();
+      await toast(`Saved ${clusterFilePath}`).waitFor();
+    };
+    await runCli('topic', 'alter', renamed, '--unset', 'retention.ms', '--yes');
+    const reset = `Remove retention.ms of topic ${renamed} from the file`;
+    const oldNames = [`Add topic ${topic} to the file again`, `Add subject ${topic}-value to the file again`];
+    const before = readClusterFile();
+    await merge([reset, ...oldNames], []);
+    assert.deepEqual(readClusterFile(), before);
+    await runCommand(page, 'Eddy: Restart Cluster');
+    await waitForEqual(async () => /Busan/.test((await editor.runCli(['read', renamed])).stdout), true);
+    await merge([reset, ...oldNames], [reset]);
+    assert.deepEqual(readClusterFile(), {
+      ...before,
+      topics: { [renamed]: { partitions: 2, replicationFactor: 3 } },
+    });
+    await page.locator('.codelens-decoration', { hasText: 'No pending changes' }).waitFor();
   });
 });

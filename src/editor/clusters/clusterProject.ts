@@ -5,7 +5,9 @@
 
 import { once } from 'node:events';
 import * as vscode from 'vscode';
+import { TaskQueue } from '../../base/async/taskQueue.ts';
 import { errorMessage } from '../../base/errors.ts';
+import type { ClusterProfile } from '../../client/model.ts';
 import type { ServerOptions } from '../../cluster/server/control.ts';
 import type { ClusterStatus } from '../../services/clusters/embedded/clusterStatus.ts';
 import type { ClusterDataPaths } from '../../services/clusters/embedded/dataPaths.ts';
@@ -33,6 +35,7 @@ import {
   withBrokerCount,
 } from '../../services/clusters/embedded/startPlan.ts';
 import { readAppliedFile, writeAppliedFile } from '../../services/project/appliedFile.ts';
+import { type Baseline, listFileEntries } from '../../services/project/baseline.ts';
 import type { ClusterFile } from '../../services/project/clusterFile.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
 import { hasUnfinishedSeed, setUnfinishedSeed } from '../../services/project/seedMarker.ts';
@@ -46,6 +49,13 @@ import { findProjectFile, listWorkspaceRoots, loadProjectFile, notifyFileError }
 import { listExplicitSettings, readClusterSettings, readSettingSources } from './settings.ts';
 
 const registryMovedKey = 'eddy.cluster.registryMoved';
+const baselineKeyPrefix = 'eddy.project.baseline.';
+
+interface StoredBaseline {
+  /** The user can change the address of a saved cluster. */
+  readonly address: string;
+  readonly baseline: Baseline;
+}
 
 export interface ClusterProjectDependencies {
   readonly storagePaths: ClusterDataPaths;
@@ -64,7 +74,9 @@ export class ClusterProject {
   readonly #onDidChangeFile: () => void;
   /** The ports that the system has denied and the user has chosen to replace, until the window closes. */
   readonly #deniedRegistryPorts = new Set<number>();
+  readonly #writes = new TaskQueue();
   #file: LoadedClusterFile | undefined;
+  #baseline: Baseline = {};
   /** The sources of the last start. */
   #sources: StartSources | undefined;
   /** The number of brokers of the last start, which the stored data can dictate. */
@@ -130,10 +142,23 @@ export class ClusterProject {
   async markApplied(file: LoadedClusterFile | undefined): Promise<void> {
     this.#file = file;
     this.#onDidChangeFile();
-    if (this.#directory === undefined) return;
-    await writeAppliedFile(this.#directory, file ?? { content: {} }).catch((error: unknown) =>
-      this.#dependencies.log.warn(`could not store the applied cluster file: ${errorMessage(error)}`),
-    );
+    await this.#storeApplied();
+  }
+
+  /** @param other a cluster other than this window's embedded one, whose baseline is stored with its data */
+  getBaseline(other: ClusterProfile | undefined): Baseline {
+    if (other === undefined) return this.#baseline;
+    const stored = this.#dependencies.workspaceState.get<StoredBaseline>(baselineKeyPrefix + other.id);
+    return stored?.address === other.bootstrapServers.join() ? stored.baseline : {};
+  }
+
+  async setBaseline(other: ClusterProfile | undefined, baseline: Baseline): Promise<void> {
+    if (other !== undefined) {
+      const stored: StoredBaseline = { address: other.bootstrapServers.join(), baseline };
+      return await this.#dependencies.workspaceState.update(baselineKeyPrefix + other.id, stored);
+    }
+    this.#baseline = baseline;
+    await this.#storeApplied();
   }
 
   /**
@@ -174,6 +199,7 @@ export class ClusterProject {
       this.#sources = sources;
       this.#brokerCount = plan.options.ports.length;
       this.#file = sources.file;
+      this.#baseline = applied?.baseline ?? listFileEntries(applied?.content ?? {});
       this.#stored = applied && { applied, topics: plan.options.topics };
       const options = await this.#avoidServicePorts(sources, plan.options, previous !== undefined);
       const topics = applied === undefined ? options.topics : [];
@@ -268,6 +294,17 @@ export class ClusterProject {
   /** Call this before the cluster stops. Otherwise the stop would wait for the seed files. */
   cancel(): void {
     this.#preparation.abort();
+  }
+
+  async #storeApplied(): Promise<void> {
+    const directory = this.#directory;
+    if (directory === undefined) return;
+    const applied = { content: {}, ...this.#file, baseline: this.#baseline };
+    await this.#writes
+      .run(() => writeAppliedFile(directory, applied))
+      .catch((error: unknown) =>
+        this.#dependencies.log.warn(`could not store the applied cluster file: ${errorMessage(error)}`),
+      );
   }
 
   /** Never rejects, because the marker only selects a notification. */

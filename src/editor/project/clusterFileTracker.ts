@@ -1,6 +1,6 @@
 /**
  * Compares the cluster file with the local Eddy cluster, and shows the differences as a lens in the
- * file. It changes nothing, because Auto Save and checkouts also write the file.
+ * file. It changes neither, because Auto Save and checkouts also write the file.
  */
 
 import * as vscode from 'vscode';
@@ -19,6 +19,7 @@ import type { LocalCluster } from '../clusters/localCluster.ts';
 import { findProjectFile, loadProjectFile } from '../clusters/projectFile.ts';
 import { clusterSection, readSettingSources } from '../clusters/settings.ts';
 import type { LensPacer } from '../common/lensPacer.ts';
+import { recordBaseline } from './recordBaseline.ts';
 
 const debounceMs = 200;
 const filePattern = `**/${clusterFilePath}`;
@@ -87,6 +88,7 @@ export class ClusterFileTracker implements vscode.Disposable {
     const id = ++this.#latestUpdate;
     await this.#local.pendingStart;
     this.#hasCluster = this.#local.control !== undefined;
+    const { connection } = this.#local;
     const path = this.#hasCluster ? findProjectFile(this.#log) : undefined;
     let file: LoadedClusterFile | undefined;
     let comparison: FileComparison | undefined;
@@ -95,6 +97,11 @@ export class ClusterFileTracker implements vscode.Disposable {
       file = path === undefined ? undefined : await loadProjectFile(path);
       comparison = await compareClusterFile(this.#local, file, vscode.l10n);
       command = describeComparison(comparison);
+      // A comparison follows each start and each Apply, also if they have failed.
+      if (file && comparison && connection) {
+        const { service, registry } = connection;
+        await recordBaseline(this.#local, { service, registry }, file, 'comparison');
+      }
     } catch (error) {
       // With Auto Save, the file is often invalid during an edit, so there is no notification.
       command = createCommand(

@@ -5,12 +5,14 @@ import * as vscode from 'vscode';
 import { formatLimitedList } from '../../base/text/formatLimitedList.ts';
 import { prefixClusterName } from '../../client/clusterName.ts';
 import type { ClusterProfile } from '../../client/model.ts';
+import type { ComparedEntry } from '../../services/project/baseline.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import type { ClusterDescription, DescribedCluster } from '../../services/project/describeAsClusterFile.ts';
-import { addSaved, mergeDescription } from '../../services/project/mergeDescription.ts';
+import { addSaved } from '../../services/project/mergeDescription.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
+import { escapeLinksAndIcons } from '../common/escapeLinksAndIcons.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { pick } from '../common/quickInputs.ts';
+import { pick, pickMany } from '../common/quickInputs.ts';
 import { showDialog, showNotice } from '../common/showNotice.ts';
 import {
   findClusterFileFolder,
@@ -18,6 +20,7 @@ import {
   saveOpenFile,
   showClusterFile,
 } from './projectFolders.ts';
+import { findOtherProfile, recordBaseline } from './recordBaseline.ts';
 import { warnOfRegistryLoss } from './warnOfRegistryLoss.ts';
 
 const maxListedOmissions = 2;
@@ -37,23 +40,20 @@ export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalC
       [clusterFilePath, project.formatClusterFile(saved.content, formatNotes(saved))],
     ]);
   const running = await withViewProgress(() => project.describeAsClusterFile(cluster));
-  let description = running;
-  const existing = project.findExistingFiles(root, toFiles(description));
+  const existing = project.findExistingFiles(root, toFiles(running));
   const choice =
-    existing.length === 0
-      ? 'replace'
-      : await promptForExistingFiles(profile, existing, formatNotes(description));
+    existing.length === 0 ? 'replace' : await promptForExistingFiles(profile, existing, formatNotes(running));
   if (choice === undefined) return;
-  const isEmbedded = local.embedded !== undefined && local.connection?.service === cluster.service;
-  const applied = isEmbedded ? (local.project.file?.content ?? {}) : undefined;
-  if (choice === 'merge') {
-    const file = await project.loadCheckedFile(path, vscode.l10n);
-    const additions = await withViewProgress(() => project.describeAsClusterFile(cluster, file, applied));
-    description = mergeDescription(file.content, additions, applied);
-  }
+  const description = choice === 'merge' ? await promptAndMerge(cluster, local, path) : running;
+  if (description === undefined) return;
   project.writeProjectFiles(root, toFiles(description), vscode.l10n);
-  if (applied !== undefined)
-    await local.project.markApplied({ path, root, content: addSaved(applied, running.content, description) });
+  if (findOtherProfile(local, cluster) === undefined) {
+    const content = addSaved(local.project.file?.content ?? {}, running.content, description.content);
+    await local.project.markApplied({ path, root, content });
+  }
+  await withViewProgress(() =>
+    recordBaseline(local, cluster, { path, root, content: description.content }, 'save'),
+  );
   await showClusterFile(folder);
   const { topics = {}, schemas = {} } = description.content;
   const counts = vscode.l10n.t(
@@ -68,6 +68,54 @@ export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalC
   warnOfRegistryLoss(local, folder, description.content);
 }
 
+/** Returns undefined if the user cancels. */
+async function promptAndMerge(
+  cluster: DescribedCluster,
+  local: LocalCluster,
+  path: string,
+): Promise<ClusterDescription | undefined> {
+  const project = await import('../../services/threads/projectBundle.ts');
+  const loadFile = async () => {
+    await saveOpenFile(path);
+    return await project.loadCheckedFile(path, vscode.l10n);
+  };
+  const baseline = local.project.getBaseline(findOtherProfile(local, cluster));
+  const entries = await withViewProgress(async () =>
+    project.compareEntries(cluster, await loadFile(), baseline),
+  );
+  const removals = entries.filter(project.isRemoval);
+  const describe = (entry: ComparedEntry) => escapeLinksAndIcons(project.describeEntry(entry, vscode.l10n));
+  const selected =
+    removals.length === 0 ? [] : await pickRemovals(removals, describe, cluster.service.profile);
+  if (selected === undefined) return undefined;
+  // The user can edit the file while the list is open.
+  const file = await loadFile();
+  return await withViewProgress(() =>
+    project.mergeCluster(cluster, file, { baseline, selected }, vscode.l10n),
+  );
+}
+
+function pickRemovals(
+  removals: readonly ComparedEntry[],
+  describe: (entry: ComparedEntry) => string,
+  profile: ClusterProfile,
+): Promise<readonly ComparedEntry[] | undefined> {
+  const items = removals
+    .toSorted((a, b) => Number(a.file === undefined) - Number(b.file === undefined))
+    .map((entry) => {
+      if (entry.file === undefined) {
+        const label = vscode.l10n.t('Add {0} to the file again', describe(entry));
+        return { label, description: vscode.l10n.t('only in the cluster'), value: entry };
+      }
+      const label = vscode.l10n.t('Remove {0} from the file', describe(entry));
+      return { label, description: vscode.l10n.t('no longer in the cluster'), value: entry };
+    });
+  return pickMany(items, {
+    title: prefixClusterName(vscode.l10n.t('Merge into {0}', clusterFilePath), profile),
+    placeholder: vscode.l10n.t('Select the changes to the file. The cluster does not change.'),
+  });
+}
+
 function formatNotes({ notes }: ClusterDescription): readonly string[] {
   // Several versions of a subject can cause the same note.
   return [...new Set(notes.map(({ text }) => text(vscode.l10n)))];
@@ -75,11 +123,11 @@ function formatNotes({ notes }: ClusterDescription): readonly string[] {
 
 function describeDifferences({ notes }: ClusterDescription): string {
   const subjects = [...new Set(notes.flatMap(({ subject }) => subject ?? []))];
-  const topics = [...new Set(notes.flatMap(({ topic }) => topic ?? []))];
-  if (topics.length > 0)
+  const conflicts = [...new Set(notes.flatMap(({ conflict }) => conflict ?? []))];
+  if (conflicts.length > 0)
     return vscode.l10n.t(
       'The file keeps values that differ from the cluster, in {0}. The comments at its top explain how.',
-      formatLimitedList([...topics, ...subjects], vscode.l10n),
+      formatLimitedList([...new Set([...conflicts, ...subjects])], vscode.l10n),
     );
   if (subjects.length === 0)
     return vscode.l10n.t('The file differs from the cluster. The comments at its top explain how.');

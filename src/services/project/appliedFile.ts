@@ -8,6 +8,7 @@ import { errorCode } from '../../base/errors.ts';
 import { makeDirectory } from '../../base/files/makeDirectory.ts';
 import { replaceFile } from '../../base/files/replaceFile.ts';
 import { readFile } from '../../base/files/retryingFs.ts';
+import type { Baseline } from './baseline.ts';
 import type { ClusterFile } from './clusterFile.ts';
 
 const fileName = '.applied.json';
@@ -16,6 +17,8 @@ export interface AppliedFile {
   /** Undefined if the cluster ran without a cluster file. */
   readonly path?: string | undefined;
   readonly content: ClusterFile;
+  /** Absent in the data of the command line, and of Eddy 0.16.0 and earlier. */
+  readonly baseline?: Baseline;
 }
 
 /** Returns undefined for a new cluster, and if the copy is missing or damaged. */
@@ -35,8 +38,11 @@ export async function readAppliedFile(directory: string): Promise<AppliedFile | 
  * The copy is private, because the editor stores the file's users with their passwords. It needs them to
  * start the cluster as it last ran. Its directory is outside the project. Other callers store no passwords.
  */
-export async function writeAppliedFile(directory: string, { path, content }: AppliedFile): Promise<void> {
+export async function writeAppliedFile(
+  directory: string,
+  { path, content, baseline }: AppliedFile,
+): Promise<void> {
   const target = join(directory, fileName);
   await makeDirectory(directory);
-  await replaceFile(target, JSON.stringify({ path, content }), { mode: 0o600 });
+  await replaceFile(target, JSON.stringify({ path, content, baseline }), { mode: 0o600 });
 }

@@ -11,7 +11,7 @@ import type { ClusterFile, ClusterFileTopic } from './clusterFile.ts';
 import { maxBrokers, maxPartitions } from './clusterFileRule.ts';
 import { describeSchemas } from './describeSchemas.ts';
 import type { LoadedClusterFile } from './loadClusterFile.ts';
-import { selectVersions } from './selectVersions.ts';
+import { type SubjectChanges, selectVersions } from './selectVersions.ts';
 
 export interface DescribedCluster {
   readonly service: ClusterService;
@@ -27,40 +27,37 @@ export interface ClusterDescription {
   readonly notes: readonly {
     readonly text: LocalizableText;
     readonly subject: string | undefined;
-    readonly topic?: string;
+    /** The name in the file of an entry that both sides have changed. */
+    readonly conflict?: string;
   }[];
 }
 
 export type AddNote = (text: LocalizableText, subject?: string) => void;
 
 /** Matches the topics of a registry and of Confluent's components, which are not marked as internal. */
-const infrastructureTopic = /^(?:__|_schemas$|_confluent)/;
+export const infrastructureTopic = /^(?:__|_schemas$|_confluent)/;
 
-/**
- * @param existing the file to merge into. The description keeps its schema files, and adds to them.
- * @param applied see `mergeDescription`
- */
+/** @param existing the file to merge into. The description keeps its schema files, and adds to them. */
 export async function describeAsClusterFile(
   { service, registry }: DescribedCluster,
   existing?: LoadedClusterFile,
-  applied?: ClusterFile,
+  changes: SubjectChanges = { omittedSubjects: new Set(), levels: new Map() },
 ): Promise<ClusterDescription> {
   const notes: ClusterDescription['notes'][number][] = [];
   const note: AddNote = (text, subject) => notes.push({ text, subject });
-  const topics = await describeTopics(service, note);
+  const { content: topics } = await describeTopics(service, note);
   if (registry === undefined) return { content: topics, files: new Map(), notes };
   const level = await registry.level().catch((error) => {
     note((l10n) => l10n.t('The default compatibility level was not saved. {0}', errorMessage(error)));
     return undefined;
   });
-  // A merge keeps the default level of a file that starts a registry.
-  const kept = existing?.content.schemaRegistry || (existing?.content.schemas && true);
+  // A merge has already decided the default level, unless the file turns the registry off.
+  const kept = existing && (existing.content.schemaRegistry ?? true);
   const schemaRegistry = kept || (level && level !== 'BACKWARD' ? { compatibility: level } : true);
   const fileLevel = (schemaRegistry !== true && schemaRegistry.compatibility) || 'BACKWARD';
   const content = { ...topics, schemaRegistry };
   try {
-    const defaults = { registry: level, file: fileLevel };
-    const subjects = await selectVersions(registry, { existing, applied }, defaults, note);
+    const subjects = await selectVersions(registry, { existing, changes }, level, note);
     const { schemas, files } = await describeSchemas(subjects, fileLevel, existing?.root);
     return { content: subjects.length === 0 ? content : { ...content, schemas }, files, notes };
   } catch (error) {
@@ -69,13 +66,15 @@ export async function describeAsClusterFile(
   }
 }
 
-async function describeTopics(service: ClusterService, note: AddNote): Promise<ClusterFile> {
+/** @param names default: all topics */
+export async function describeTopics(service: ClusterService, note: AddNote, names?: readonly string[]) {
   const limit = (value: number, max: number, key: string): number => {
     if (value > max) note((l10n) => l10n.t('"{0}" was reduced from {1} to {2}.', key, value, max));
     return Math.min(value, max);
   };
   const metadata = await service.metadata();
-  if (metadata.completeness === 'filtered')
+  const isFiltered = metadata.completeness === 'filtered';
+  if (isFiltered)
     note((l10n) => l10n.t('Any topics for which you have no Describe permission were omitted.'));
   const topics = metadata.topics
     .filter(({ name, internal }) => !internal && !infrastructureTopic.test(name))
@@ -84,10 +83,12 @@ async function describeTopics(service: ClusterService, note: AddNote): Promise<C
   const replicas = topics.flatMap(({ partitions }) => partitions.flatMap((partition) => partition.replicas));
   const brokerIds = new Set([...metadata.brokers.map(({ id }) => id), ...replicas]);
   const brokers = limit(brokerIds.size, maxBrokers, 'brokers');
-  const { values, errors } = await service.admin.describeTopicConfigs(topics.map(({ name }) => name));
+  const requested = names && new Set(names);
+  const described = topics.filter(({ name }) => requested?.has(name) ?? true);
+  const { values, errors } = await service.admin.describeTopicConfigs(described.map(({ name }) => name));
   for (const [topic, { message }] of errors)
     note((l10n) => l10n.t('The configs of topic {0} were omitted: {1}', topic, message));
-  const entries = topics.map(({ name, partitions }): [string, ClusterFileTopic] => {
+  const entries = described.map(({ name, partitions }): [string, ClusterFileTopic] => {
     const overrides = (values.get(name) ?? []).flatMap(({ name: config, source, value }) =>
       source === 'dynamic-topic' && value !== undefined ? [[config, value] as const] : [],
     );
@@ -102,5 +103,6 @@ async function describeTopics(service: ClusterService, note: AddNote): Promise<C
     };
     return [name, topic];
   });
-  return { brokers, topics: Object.fromEntries(entries) };
+  const content: ClusterFile = { brokers, topics: Object.fromEntries(entries) };
+  return { content, isFiltered, unreadTopics: new Set(errors.keys()) };
 }

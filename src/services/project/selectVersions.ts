@@ -6,12 +6,10 @@ import { apicurioPath, type RegistryAdmin } from '../../client/schemas/registryS
 import { inheritContext } from '../../client/schemas/subjectContext.ts';
 import { hasContent } from '../../client/schemas/versionMetadata.ts';
 import type { LinkedVersion } from '../../client/schemas/versionRegistrar.ts';
-import type { ClusterFile } from './clusterFile.ts';
 import { type DeclaredVersion, readDeclaredSchemas } from './declaredSchemas.ts';
 import type { AddNote } from './describeAsClusterFile.ts';
 import type { LoadedClusterFile } from './loadClusterFile.ts';
 import { readSubjects, type SavedSubject, type SavedVersion } from './readSubjects.ts';
-import { expandEntry } from './subjectEntry.ts';
 
 /** A version that is in the existing file, in the registry, or in both. */
 export interface ListedVersion extends LinkedVersion {
@@ -19,21 +17,24 @@ export interface ListedVersion extends LinkedVersion {
   readonly saved?: SavedVersion | undefined;
 }
 
-interface DefaultLevels {
-  /** Undefined if it cannot be read. */
-  readonly registry: string | undefined;
-  readonly file: string;
+/** The decisions of a merge. */
+export interface SubjectChanges {
+  /** The subjects that get no version, because the user has removed them or their newest version. */
+  readonly omittedSubjects: ReadonlySet<string>;
+  /** The subjects of the file whose level changes. Undefined removes it. */
+  readonly levels: ReadonlyMap<string, string | undefined>;
 }
 
 const maxSubjects = 1000;
 
+/** @param defaultLevel the registry's. Undefined if it cannot be read. */
 export async function selectVersions(
   registry: RegistryAdmin,
   {
     existing,
-    applied,
-  }: { readonly existing: LoadedClusterFile | undefined; readonly applied: ClusterFile | undefined },
-  defaults: DefaultLevels,
+    changes,
+  }: { readonly existing: LoadedClusterFile | undefined; readonly changes: SubjectChanges },
+  defaultLevel: string | undefined,
   note: AddNote,
 ) {
   const { subjects: declared, imports } = await readDeclaredSchemas(existing);
@@ -48,7 +49,7 @@ export async function selectVersions(
   const read = await readSubjects(registry, [...new Set([...declared.keys(), ...names])], listOwn, note);
 
   /** The subjects to which the file may add versions. In the others, the project is ahead. */
-  const current = new Map(read);
+  const current = new Map([...read].filter(([subject]) => !changes.omittedSubjects.has(subject)));
   for (const [subject, { matches }] of read) {
     const own = declared.get(subject)?.versions ?? listOwn(subject);
     if (own.every((version) => matches.has(version))) continue;
@@ -58,9 +59,9 @@ export async function selectVersions(
   }
   const listWanted = (subject: string) => current.get(subject)?.versions ?? [];
   const levels = new Map(Array.from(declared, ([subject, { compatibility }]) => [subject, compatibility]));
-  const inheritedLevel = defaults.registry === defaults.file ? undefined : defaults.registry;
-  for (const [subject, level] of listLevels(current, registry.url, defaults, note))
-    levels.set(subject, mergeLevel(subject, levels.get(subject), level, applied, note) ?? inheritedLevel);
+  for (const [subject, level] of listLevels(current, registry.url, defaultLevel, note))
+    if (listOwn(subject).length === 0) levels.set(subject, level);
+  for (const [subject, level] of changes.levels) levels.set(subject, level);
 
   const needed = new Set<SavedVersion>();
   const lists = new Map<string, ListedVersion[]>();
@@ -90,6 +91,11 @@ export async function selectVersions(
     const { subject, references } = saved;
     if (lists.get(subject)?.some((listed) => listed.saved === saved)) continue;
     addTo(lists, subject, { ...saved, saved });
+    if (changes.omittedSubjects.has(subject))
+      note(
+        (l10n) => l10n.t('Added a version of {0} again, because another subject needs it.', subject),
+        subject,
+      );
     for (const other of [...references.map(({ target }) => target), ...listWanted(subject)])
       needed.add(other);
   }
@@ -106,12 +112,12 @@ export async function selectVersions(
 function listLevels(
   subjects: ReadonlyMap<string, SavedSubject>,
   registryUrl: string,
-  defaults: DefaultLevels,
+  defaultLevel: string | undefined,
   note: AddNote,
 ): ReadonlyMap<string, string | undefined> {
   const levels = new Map<string, string | undefined>();
   for (const [subject, { config }] of subjects) if (config !== undefined) levels.set(subject, config.level);
-  if (!apicurioPath.test(registryUrl) || defaults.registry === 'NONE') return levels;
+  if (!apicurioPath.test(registryUrl) || defaultLevel === 'NONE') return levels;
   const ambiguous = [...levels.keys()].filter((subject) => levels.get(subject) === 'NONE').sort();
   for (const subject of ambiguous) levels.set(subject, undefined);
   if (ambiguous.length > 0)
@@ -122,23 +128,6 @@ function listLevels(
       ),
     );
   return levels;
-}
-
-/** The file keeps a level that only it has, and one that was edited since it was last applied. */
-function mergeLevel(
-  subject: string,
-  own: string | undefined,
-  current: string | undefined,
-  applied: ClusterFile | undefined,
-  note: AddNote,
-): string | undefined {
-  if (own === undefined || current === undefined || own === current) return own ?? current;
-  if (own === expandEntry(applied?.schemas?.[subject] ?? []).compatibility) return current;
-  note(
-    (l10n) => l10n.t("Kept the file's pending level of subject {0}. The registry has {1}.", subject, current),
-    subject,
-  );
-  return own;
 }
 
 /**

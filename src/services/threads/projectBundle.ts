@@ -12,6 +12,7 @@ import { type LoadedClusterFile, loadClusterFile } from '../project/loadClusterF
 
 export { configRules } from '../../cluster/server/configRules.ts';
 export { checkClusterFile } from '../project/checkClusterFile.ts';
+export { compareEntries } from '../project/compareEntries.ts';
 export { describeImport } from '../project/compose/describeImport.ts';
 export { describeUnreadValues } from '../project/compose/describeUnreadValues.ts';
 export { addTopics, findCodeTopics } from '../project/compose/findCodeTopics.ts';
@@ -21,7 +22,9 @@ export { findExistingFiles, formatProjectFiles, writeProjectFiles } from '../pro
 export { listServicePorts } from '../project/compose/listServicePorts.ts';
 export { describeAsClusterFile } from '../project/describeAsClusterFile.ts';
 export { formatClusterFile } from '../project/formatClusterFile.ts';
+export { mergeCluster } from '../project/mergeCluster.ts';
 export { parseClusterFile } from '../project/parseClusterFile.ts';
+export { describeEntry, isRemoval } from '../project/resolveEntries.ts';
 
 export const configChecks = { broker: validateBrokerConfig, topic: validateTopicConfig };
 

@@ -7,6 +7,7 @@ import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { compareClusterFile } from '../../../../src/services/clusters/embedded/compareClusterFile.ts';
 import { resolveDataPaths } from '../../../../src/services/clusters/embedded/dataPaths.ts';
 import { noSecurity } from '../../../../src/services/clusters/embedded/embeddedSecurity.ts';
+import { listFileEntries } from '../../../../src/services/project/baseline.ts';
 import { loadClusterFile } from '../../../../src/services/project/loadClusterFile.ts';
 import { cleanUp, eventually } from '../../../conformance/support.ts';
 import { RawClient } from '../../../storedData/rawClient.ts';
@@ -141,6 +142,28 @@ describe('LocalCluster', () => {
     changed.fire({ path, fsPath: path });
     const change = await eventually('the pending schema', () => local.project.pending?.changes[0]);
     assert.equal(change.text, 'register id.avsc in subject ids-value');
+  });
+
+  it('records only what it has created as the baseline of a merge, and keeps it after an Apply and a reload', async () => {
+    // The settings turn the registry off, so the subject is never created.
+    const schemas = { 'ids-value': 'id.avsc' };
+    writeFileSync(join(selectProject('shop', { topics: { orders: {} }, schemas }), 'id.avsc'), '"int"');
+    const first = openTrackedWindow('shop');
+    await first.start();
+    await eventually('the comparison', () => first.project.pending);
+    const baseline = listFileEntries({ topics: { orders: {} } });
+    assert.deepEqual(first.project.getBaseline(undefined), baseline);
+    selectProject('shop', { topics: { renamed: {} } });
+    user.selects = 'Apply';
+    await applyPendingChanges(first, stub);
+    await first.close();
+    const second = openTrackedWindow('shop');
+    await second.start();
+    await eventually('the comparison', () => second.project.pending);
+    assert.deepEqual(
+      second.project.getBaseline(undefined),
+      listFileEntries({ topics: { orders: {}, renamed: {} } }),
+    );
   });
 
   it('keeps its ports after a reload if a start arrives during activation', async () => {

@@ -2,82 +2,34 @@
 // @slow
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { ClusterClient } from '../../../../src/client/clusterClient.ts';
-import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
+import type { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
 import {
   type NewSchema,
   RegistryError,
   type SubjectVersion,
 } from '../../../../src/client/schemas/registryService.ts';
 import { hasContent } from '../../../../src/client/schemas/versionMetadata.ts';
-import { startCluster } from '../../../../src/cluster/server/startCluster.ts';
 import { canonicalText } from '../../../../src/formats/schema/kinds.ts';
 import type { SchemaKind } from '../../../../src/formats/schema/schema.ts';
 import { planClusterFile, validatePlan } from '../../../../src/services/project/applyClusterFile.ts';
-import { type ClusterFile, clusterFilePath } from '../../../../src/services/project/clusterFile.ts';
+import { listFileEntries } from '../../../../src/services/project/baseline.ts';
+import type { ClusterFile } from '../../../../src/services/project/clusterFile.ts';
 import { formatChange } from '../../../../src/services/project/clusterPlan.ts';
-import { type LoadedClusterFile, loadClusterFile } from '../../../../src/services/project/loadClusterFile.ts';
-import { mergeDescription } from '../../../../src/services/project/mergeDescription.ts';
+import type { LoadedClusterFile } from '../../../../src/services/project/loadClusterFile.ts';
 import { provisionCluster } from '../../../../src/services/project/provisionCluster.ts';
 import * as project from '../../../../src/services/threads/projectBundle.ts';
 import { scaleRuns } from '../../../shortRun.ts';
-
-interface Cluster {
-  readonly service: ClusterClient;
-  readonly registry: RegistryClient;
-}
-
-const cleanups: (() => Promise<unknown>)[] = [];
-
-async function cleanUp(): Promise<void> {
-  for (const cleanup of cleanups.splice(0).reverse()) await cleanup();
-}
-
-async function start(): Promise<Cluster> {
-  const server = await startCluster(
-    {
-      ports: [0],
-      schemaRegistryPort: 0,
-      autoCreateTopics: false,
-      defaultPartitions: 1,
-      defaultReplicationFactor: 1,
-      memoryLimitMebibytes: 64,
-      topics: [],
-    },
-    { onFailure: assert.ifError, log: () => {}, memoryChanged: () => {} },
-  );
-  const bootstrapServers = server.nodes.map(({ port }) => `127.0.0.1:${port}`);
-  const service = new ClusterClient({ profile: { id: 'test', name: 'test', bootstrapServers } });
-  cleanups.push(
-    () => server.close(),
-    () => service.close(),
-  );
-  return { service, registry: new RegistryClient({ url: server.schemaRegistry?.url ?? assert.fail() }) };
-}
-
-async function write(content: ClusterFile, files: Iterable<readonly [string, string]>, folder?: string) {
-  const root = folder ?? (await mkdtemp(join(tmpdir(), 'eddy-saved-')));
-  cleanups.push(() => rm(root, { recursive: true, force: true }));
-  project.writeProjectFiles(root, new Map([...files, [clusterFilePath, project.formatClusterFile(content)]]));
-  return await loadClusterFile(join(root, clusterFilePath));
-}
-
-async function startFrom(file: LoadedClusterFile): Promise<Cluster> {
-  const copy = await start();
-  await provisionCluster(file, { ...copy, seeds: false });
-  assert.deepEqual(await planClusterFile(file, copy), { changes: [], notes: [] });
-  return copy;
-}
+import { type Cluster, cleanUp, start, startFrom, write } from './projectClusters.ts';
 
 /** Follows the steps of the editor's command. With an existing file, it merges. */
 async function save(original: Cluster, existing?: LoadedClusterFile, applied = existing?.content) {
-  const description = await project.describeAsClusterFile(original, existing, applied);
-  const { content, files, notes } = existing ? mergeDescription(existing.content, description) : description;
+  const decisions = { baseline: listFileEntries(applied ?? {}), selected: [] };
+  const { content, files, notes } = existing
+    ? await project.mergeCluster(original, existing, decisions, englishLocalizer)
+    : await project.describeAsClusterFile(original);
   if (existing) for (const path of files.keys()) assert.ok(!existsSync(join(existing.root, path)), path);
   const file = await write(content, files, existing?.root);
   return {
@@ -597,9 +549,10 @@ describe('the object form of a subject', () => {
       const { schemas, notes } = await save(cluster, await write(withLevel('FORWARD'), files), applied);
       return [Object(schemas.money).compatibility, ...notes];
     };
-    assert.deepEqual(await merge(withLevel('FULL')), [
+    assert.deepEqual(await merge(withLevel('FULL')), ['FORWARD']);
+    assert.deepEqual(await merge({}), [
       'FORWARD',
-      "Kept the file's pending level of subject money. The registry has FULL.",
+      'Conflict in the compatibility level of subject money: the file keeps FORWARD, and the cluster has FULL.',
     ]);
     assert.deepEqual(await merge(withLevel('FORWARD')), ['FULL']);
     await cluster.registry.setLevel('money', undefined);

@@ -7,6 +7,7 @@ import { mock } from 'node:test';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { SnapshotStore } from '../../../../src/services/clusters/embedded/snapshotStore.ts';
 import { startsRegistry } from '../../../../src/services/clusters/embedded/startPlan.ts';
+import { listFileEntries } from '../../../../src/services/project/baseline.ts';
 import type { ClusterFile } from '../../../../src/services/project/clusterFile.ts';
 import { createStartSources } from '../../services/clusters/embedded/createStartSources.ts';
 import { commands, resetUser, stub, user, window, workspace } from '../fakeVscode.ts';
@@ -19,11 +20,13 @@ const { saveClusterAsFile } = await import('../../../../src/editor/project/saveC
 const kafkaService =
   'services:\n  kafka:\n    image: apache/kafka\n    ports: ["9092:9092"]\n  app: { image: shop }\n';
 
-const stopped = {};
+const withoutBaseline = { getBaseline: () => ({}), setBaseline: async () => {} };
+const stopped = { project: withoutBaseline };
 const withRegistry = {
   embedded: {},
   connection: { registry: {} },
   project: {
+    ...withoutBaseline,
     startsRegistry: (content: ClusterFile) => startsRegistry(content, createStartSources(undefined)),
   },
 };
@@ -194,15 +197,28 @@ describe('the project commands', () => {
       return saveClusterAsFile(target, local as never);
     };
 
-    it('names a topic whose pending edit Merge has kept', async () => {
+    it('names a topic with a conflict', async () => {
       writeClusterFile('{ "topics": { "orders": { "partitions": 8, "configs": { "retention.ms": 5 } } } }');
       user.selects = 'Merge';
-      await save(undefined, { embedded: {}, project: { file: { content: { topics: { orders: {} } } } } });
+      await save(undefined);
       assert.match(
         readClusterFile(),
-        /pending partitions of topic orders.*"partitions": 8.*"retention.ms": 5/s,
+        /Conflict in partitions of topic orders.*"partitions": 8.*"retention.ms": 5/s,
       );
       assert.match(user.messages.join(), /warning: Saved .* differ from the cluster, in orders\./);
+    });
+
+    it('writes nothing if the user closes the list of removals', async () => {
+      const text = '{ "topics": { "deleted": {} } }';
+      writeClusterFile(text);
+      user.selects = 'Merge';
+      const baseline = listFileEntries({ topics: { orders: {}, deleted: {} } });
+      await save(undefined, { project: { getBaseline: () => baseline } });
+      assert.deepEqual(
+        user.quickPicks.flat().map(({ label }) => label),
+        ['Remove topic deleted from the file', 'Add topic orders to the file again'],
+      );
+      assert.equal(readClusterFile(), text);
     });
 
     for (const choice of ['Merge', 'Replace']) {
