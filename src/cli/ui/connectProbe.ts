@@ -9,7 +9,7 @@ import { parseBrokerAddress } from '../../client/connection/connectionPool.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
 import { EddyControlClient } from '../../client/eddyControl.ts';
 import type { ClusterInfo, ClusterProfile } from '../../client/model.ts';
-import { isThisMachine, readEddyConfigs } from '../../services/clusters/embedded/probe.ts';
+import { readEddyConfigs } from '../../services/clusters/embedded/probe.ts';
 
 export interface ClusterIdentity {
   readonly clusterId: string | undefined;
@@ -83,9 +83,8 @@ export class ClusterProbe {
 
   async #identify({ clusterId, brokers }: ClusterInfo): Promise<ClusterIdentity> {
     this.#updateServers(brokers);
-    const { machine, schemaRegistry } = await readEddyConfigs(this.#client, brokers);
     // A tunnel can lead to the Eddy cluster of another machine.
-    if (!isThisMachine(machine)) return { clusterId, isLocalEddy: false, registryUrl: undefined };
-    return { clusterId, isLocalEddy: true, registryUrl: schemaRegistry?.url };
+    const { isLocalEddy, schemaRegistry } = await readEddyConfigs(this.#client, brokers);
+    return { clusterId, isLocalEddy, registryUrl: schemaRegistry?.url };
   }
 }

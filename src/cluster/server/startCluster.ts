@@ -3,7 +3,7 @@
  * topics. Used by the worker and the command line.
  */
 
-import { hostname, platform } from 'node:os';
+import { getMachineName, readMachineId } from '../../base/process/machineIdentity.ts';
 import type { ServerOptions } from './control.ts';
 import { loopbackHost } from './network/loopback.ts';
 import { checkListenerPorts } from './network/nodeRoutes.ts';
@@ -104,13 +104,13 @@ async function openRegistry(
 async function startServer(options: ServerOptions, host: StartClusterHost): Promise<KafkaServer> {
   const brokerCount = options.ports.length;
   const registryUrl = host.registry?.status?.url;
+  const machineId = readMachineId();
   const serverHost: ServerHost = {
     ...toLimitBytes(options),
     configs: {
       ...developmentConfigs,
-      // The editor reads this config to check whether the cluster runs on the editor's machine. The platform
-      // is included because Windows and WSL have the same host name.
-      'eddy.machine': `${hostname()} (${platform()})`,
+      'eddy.machine': getMachineName(),
+      ...(machineId !== undefined && { 'eddy.machine.id': machineId }),
       ...(registryUrl !== undefined && { 'eddy.schema.registry.url': registryUrl }),
       ...(options.fastRejoin === true && { 'eddy.fast.rejoin': 'true' }),
       'log.segment.bytes': String(segmentBytes(options)),

@@ -31,7 +31,7 @@ const managedConfigs: readonly (readonly [RegExp, (l10n: Localizer) => string])[
   ],
   [/^zookeeper\./, (l10n) => l10n.t('Eddy does not use ZooKeeper. Remove the config')],
   [
-    /^eddy\.(machine|schema\.registry\.url)$/,
+    /^eddy\.(machine|machine\.id|schema\.registry\.url)$/,
     (l10n) => l10n.t('Eddy reports its own state in it. Remove the config'),
   ],
 ];

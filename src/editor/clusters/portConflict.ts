@@ -8,7 +8,7 @@ import type { RegistryStatus, ServerOptions } from '../../cluster/server/control
 import type { PortConflict } from '../../services/clusters/embedded/clusterStatus.ts';
 import type { UnavailablePort } from '../../services/clusters/embedded/lifecycleHost.ts';
 import { findPortHolder, type PortHolder } from '../../services/clusters/embedded/portHolder.ts';
-import { isThisMachine, type ProbedCluster, probeCluster } from '../../services/clusters/embedded/probe.ts';
+import { type ProbedCluster, probeCluster } from '../../services/clusters/embedded/probe.ts';
 import { isContainerPort, isFixedPort } from '../../services/clusters/embedded/serverOptions.ts';
 import { listConflictChoices } from '../../views/sidebar/stoppedClusterRows.ts';
 import { runCommand } from '../commands/runCommand.ts';
@@ -38,8 +38,7 @@ export async function inspectPortConflict(
   const owner = ownerText(await findPortHolder(port), cluster);
   const inUse = vscode.l10n.t('Port {0} is in use by {1}.', String(port), owner);
   if (cluster === undefined) return { port, owner, isFixed, explanation: explain(inUse) };
-  const isLocalEddy = isThisMachine(cluster.machine);
-  const schemaRegistry = isLocalEddy ? cluster.schemaRegistry : undefined;
+  const { isLocalEddy, schemaRegistry } = cluster;
   return {
     port,
     owner,
@@ -98,7 +97,7 @@ async function probe(port: number, security: ClusterSecurity) {
 
 function ownerText(holder: PortHolder | undefined, cluster: ProbedCluster | undefined): string {
   // The local process only forwards the port. It does not own the cluster.
-  if (cluster?.machine !== undefined && !isThisMachine(cluster.machine)) {
+  if (cluster?.machine !== undefined && !cluster.isLocalEddy) {
     return vscode.l10n.t('Eddy on another machine, {0}', cluster.machine);
   }
   if (holder === undefined) {

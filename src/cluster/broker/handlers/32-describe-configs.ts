@@ -77,10 +77,12 @@ export const describeConfigs = handler({
   }),
 });
 
-/** Every login needs these two configs of Eddy to find the cluster's schema registry. */
+/** Every login needs these configs of Eddy to find the cluster's schema registry. */
+const publicConfigs = new Set(['eddy.machine', 'eddy.machine.id', 'eddy.schema.registry.url']);
+
 function isPublic({ resourceType, configurationKeys }: Resource): boolean {
   if (resourceType !== brokerResource || !configurationKeys?.length) return false;
-  return configurationKeys.every((name) => name === 'eddy.machine' || name === 'eddy.schema.registry.url');
+  return configurationKeys.every((name) => publicConfigs.has(name));
 }
 
 /** @throws if the resource is invalid or does not exist */

@@ -2,7 +2,7 @@
  * Checks whether a Kafka cluster is listening on a port (ApiVersions, then Metadata) before attaching to it.
  * It also finds out on which machine the cluster runs, because VS Code can forward ports from other machines.
  */
-import { hostname, platform } from 'node:os';
+import { getMachineName, readMachineId } from '../../../base/process/machineIdentity.ts';
 import { ClusterClient } from '../../../client/clusterClient.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import { localError, toKafkaError } from '../../../client/errors.ts';
@@ -10,6 +10,7 @@ import type { ClusterInfo, ClusterSecurity, RegistryProfile } from '../../../cli
 
 const timeoutMs = 3_000;
 const machineConfig = 'eddy.machine';
+const machineIdConfig = 'eddy.machine.id';
 const registryConfig = 'eddy.schema.registry.url';
 
 export interface ProbedCluster {
@@ -18,13 +19,10 @@ export interface ProbedCluster {
    * The host name and platform of the machine that runs the cluster. Undefined unless it is an Eddy cluster.
    */
   readonly machine: string | undefined;
-  /** The URL is valid only on the machine that runs the cluster. */
+  /** True for an Eddy cluster whose machine has the name or the ID of this one. */
+  readonly isLocalEddy: boolean;
+  /** Undefined on another machine, because the URL is valid only there. */
   readonly schemaRegistry: { readonly url: string } | undefined;
-}
-
-/** Returns true if `machine` is this machine. The format must match `server/startCluster.ts`. */
-export function isThisMachine(machine: string | undefined): boolean {
-  return machine === `${hostname()} (${platform()})`;
 }
 
 /** Returns undefined if the server is not Kafka or does not respond in time. */
@@ -45,7 +43,7 @@ export async function probeCluster(
     // Only the probed broker is queried, because the others may be unreachable.
     const reading = broker && readEddyConfigs(client, [broker]).catch(() => undefined);
     const configs = await Promise.race([reading, timeout]);
-    return { info, machine: configs?.machine, schemaRegistry: configs?.schemaRegistry };
+    return { info, machine: undefined, isLocalEddy: false, schemaRegistry: undefined, ...configs };
   } finally {
     clearTimeout(timer);
     await client.close();
@@ -59,7 +57,7 @@ export async function findRegistry(
 ): Promise<ProbedCluster['schemaRegistry']> {
   for (const server of servers) {
     const cluster = await probeCluster(server, security);
-    if (cluster !== undefined) return isThisMachine(cluster.machine) ? cluster.schemaRegistry : undefined;
+    if (cluster !== undefined) return cluster.schemaRegistry;
   }
   return undefined;
 }
@@ -75,7 +73,7 @@ export async function findOwnRegistry(client: ClusterClient): Promise<RegistryPr
     const configs = await inBackground(async () =>
       readEddyConfigs(client, (await client.metadata([])).brokers),
     );
-    return isThisMachine(configs.machine) ? configs.schemaRegistry : undefined;
+    return configs.schemaRegistry;
   } catch (error) {
     return { url: '', problem: `The cluster did not report its URL. ${toKafkaError(error).message}` };
   }
@@ -86,20 +84,40 @@ export async function findOwnRegistry(client: ClusterClient): Promise<RegistryPr
  * @throws {KafkaError} if none returns its configs
  */
 export async function readEddyConfigs(
-  { admin }: ClusterClient,
+  client: ClusterClient,
   brokers: ClusterInfo['brokers'],
 ): Promise<Omit<ProbedCluster, 'info'>> {
+  const configs = await readBrokerConfigs(client, brokers, [machineConfig, registryConfig]);
+  const machine = configs.get(machineConfig) ?? undefined;
+  const isLocalEddy =
+    machine !== undefined && (machine === getMachineName() || (await hasOwnMachineId(client, brokers)));
+  const url = isLocalEddy && configs.get(registryConfig);
+  return { machine, isLocalEddy, schemaRegistry: url ? { url } : undefined };
+}
+
+/** The ID has its own request, because version 0.16 rejects it for a login without permission. */
+async function hasOwnMachineId(client: ClusterClient, brokers: ClusterInfo['brokers']): Promise<boolean> {
+  const ownId = readMachineId();
+  if (ownId === undefined) return false;
+  try {
+    return (await readBrokerConfigs(client, brokers, [machineIdConfig])).get(machineIdConfig) === ownId;
+  } catch (error) {
+    if (toKafkaError(error).name === 'CLUSTER_AUTHORIZATION_FAILED') return false;
+    throw error;
+  }
+}
+
+async function readBrokerConfigs(
+  { admin }: ClusterClient,
+  brokers: ClusterInfo['brokers'],
+  names: readonly string[],
+): Promise<ReadonlyMap<string, string | null>> {
   let failure = localError('NETWORK', 'No broker is running.');
   for (const { id } of brokers) {
-    const { values, errors } = await admin.describeBrokerConfigs([id], {
-      names: [machineConfig, registryConfig],
-    });
+    const { values, errors } = await admin.describeBrokerConfigs([id], { names });
     failure = errors.get(id) ?? failure;
     const entries = values.get(id);
-    if (entries === undefined) continue;
-    const getValue = (config: string) => entries.find(({ name }) => name === config)?.value ?? undefined;
-    const url = getValue(registryConfig);
-    return { machine: getValue(machineConfig), schemaRegistry: url ? { url } : undefined };
+    if (entries !== undefined) return new Map(entries.map(({ name, value }) => [name, value]));
   }
   throw failure;
 }

@@ -24,6 +24,7 @@ describe('validateConfigs', () => {
   it('accepts the configs of Eddy that do not report its state', () => {
     assert.equal(validateBrokerConfig('eddy.fast.rejoin', 'false'), undefined);
     assert.match(validateBrokerConfig('eddy.machine', 'other') ?? '', /cannot be set/);
+    assert.match(validateBrokerConfig('eddy.machine.id', 'other') ?? '', /cannot be set/);
   });
 
   it('suggests the topic config for a broker config', () => {

@@ -97,6 +97,9 @@ export const node: readonly ConfigDefinition[] = [
     { implemented: true },
   ),
   config('eddy.machine', 'STRING', null, 'The machine that the cluster runs on.', { implemented: true }),
+  config('eddy.machine.id', 'STRING', null, 'An ID of the machine, which does not depend on its host name.', {
+    implemented: true,
+  }),
   config('eddy.schema.registry.url', 'STRING', null, 'The schema registry of the cluster.', {
     implemented: true,
   }),

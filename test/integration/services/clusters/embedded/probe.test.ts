@@ -12,14 +12,15 @@ import {
   sanitizeSecuritySettings,
 } from '../../../../../src/services/clusters/embedded/embeddedSecurity.ts';
 import { KeyStore } from '../../../../../src/services/clusters/embedded/keyStore.ts';
-import {
-  findOwnRegistry,
-  isThisMachine,
-  probeCluster,
-} from '../../../../../src/services/clusters/embedded/probe.ts';
+import { findOwnRegistry, probeCluster } from '../../../../../src/services/clusters/embedded/probe.ts';
+import { cleanUp } from '../../../../conformance/support.ts';
 import { temporaryDirectory } from '../../../../unit/cluster/server/storage/temporaryDirectory.ts';
 
+const otherName = { 'eddy.machine': 'laptop.lan (darwin)' };
+const otherId = { 'eddy.machine.id': 'other' };
+
 describe('probeCluster', () => {
+  const clean = cleanUp();
   const directory = temporaryDirectory();
   let server: KafkaServer | undefined;
 
@@ -50,7 +51,7 @@ describe('probeCluster', () => {
       const result = await probeCluster(`127.0.0.1:${server.listening[0]?.port}`);
       assert.ok(result);
       assert.equal(isEddyCluster(result.info), true);
-      assert.equal(isThisMachine(result.machine), true);
+      assert.equal(result.isLocalEddy, true);
       // The ID must stay valid for Kafka's tools: 16 bytes in base64url.
       assert.match(result.info.clusterId, /^[\w-]{22}$/);
     });
@@ -76,7 +77,7 @@ describe('probeCluster', () => {
     server = await startCluster({ ...options, security: (await loadSecurity()).listener }, host);
     const address = `127.0.0.1:${server.listening[0]?.port}`;
     const result = await probeCluster(address, (await loadSecurity()).internalClient);
-    assert.equal(isThisMachine(result?.machine), true);
+    assert.equal(result?.isLocalEddy, true);
     assert.equal(await probeCluster(address), undefined);
   });
 
@@ -98,6 +99,49 @@ describe('probeCluster', () => {
       await client.close();
     }
   });
+
+  /** Starts a cluster that denies all other configs, and reports the given identity. */
+  async function startWithIdentity(configs: Readonly<Record<string, string>>): Promise<ClusterClient> {
+    const security = { authorizer: { superUsers: [], allowsWithoutAcl: false } };
+    server = await startCluster({ ...options, schemaRegistryPort: 0, security }, host);
+    const bootstrapServers = [`127.0.0.1:${server.listening[0]?.port}`];
+    const client = new ClusterClient({ profile: { id: 'test', name: '', bootstrapServers } });
+    clean.defer(() => client.close());
+    const describeConfigs = client.admin.describeBrokerConfigs.bind(client.admin);
+    const withIdentity: typeof describeConfigs = async (ids, request) => {
+      const result = await describeConfigs(ids, request);
+      for (const entry of [...result.values.values()].flat())
+        Object.assign(entry, { value: configs[entry.name] ?? entry.value });
+      return result;
+    };
+    mock.method(client.admin, 'describeBrokerConfigs', withIdentity);
+    return client;
+  }
+
+  for (const [title, configs, isLocal] of [
+    ['finds the registry after a change of the host name', otherName, process.platform !== 'win32'],
+    ['finds the registry by the host name alone', otherId, true],
+    ['ignores the registry of another machine', { ...otherName, ...otherId }, false],
+  ] as const) {
+    it(title, async () => {
+      const registry = await findOwnRegistry(await startWithIdentity(configs));
+      assert.equal(registry?.url, isLocal ? server?.schemaRegistry?.url : undefined);
+    });
+  }
+
+  for (const [title, configs, isLocal] of [
+    ['recognizes a secured cluster of version 0.16 by its host name', {}, true],
+    ['reports no problem for a secured cluster of version 0.16 on another machine', otherName, false],
+  ] as const) {
+    it(title, async () => {
+      const client = await startWithIdentity(configs);
+      const describeConfigs = client.admin.describeBrokerConfigs.bind(client.admin);
+      const denyingId: typeof describeConfigs = (ids, request) =>
+        describeConfigs(ids, request?.names?.includes('eddy.machine.id') ? undefined : request);
+      mock.method(client.admin, 'describeBrokerConfigs', denyingId);
+      assert.equal((await findOwnRegistry(client))?.url, isLocal ? server?.schemaRegistry?.url : undefined);
+    });
+  }
 
   it("does not mistake another cluster ID for Eddy's", () => {
     assert.equal(isEddyCluster({ clusterId: 'MkU3OEVBNTcwNTJENDM2Qg' }), false);
