@@ -215,6 +215,7 @@ export interface Cluster extends AsyncDisposable {
   /**
    * Replaces all data with a snapshot, and restarts the brokers on their ports. Create new clients afterwards.
    * If the file is damaged or has another broker count, it rejects and the cluster is unchanged.
+   * Retention applies to the restored messages, and `log` receives the topics that lose some within minutes.
    */
   restoreSnapshot(path: string): Promise<void>;
   /**

@@ -155,7 +155,10 @@ export class RunningCluster implements Cluster {
   }
 
   async restoreSnapshot(path: string): Promise<void> {
-    await this.#request({ type: 'restoreSnapshot', path: resolveSnapshotPath(path) }, 'done');
+    await this.#request(
+      { type: 'restoreSnapshot', path: resolveSnapshotPath(path), expiringMessages: 'expire' },
+      'done',
+    );
   }
 
   async waitForGroup(name: string, options: WaitForGroupOptions = {}): Promise<void> {

@@ -182,6 +182,23 @@ describe('snapshots', () => {
     );
   });
 
+  it('logs the topics whose restored messages are older than their retention', async () => {
+    const lines: string[] = [];
+    const topics = { orders: { partitions: 1 }, recent: { partitions: 1 } };
+    await using cluster = await startCluster({ brokers: 1, topics, log: (line) => lines.push(line) });
+    const timestamp = Date.now() - 8 * 24 * 60 * 60_000;
+    await withClient(cluster, (client) =>
+      client.produce([{ topic: 'orders', value: Buffer.from('old'), timestamp }]),
+    );
+    await publish(cluster, 'recent', 'new');
+    await cluster.saveSnapshot(snapshotPath());
+    await cluster.restoreSnapshot(snapshotPath());
+    assert.match(lines.join('\n'), /retention deletes restored messages .*: orders\. /);
+    assert.deepEqual(await readOffsets(cluster), [0, 1]);
+    await cluster.advance('5m');
+    assert.deepEqual(await readOffsets(cluster), [1, 1]);
+  });
+
   it('rejects an unusable file and keeps the data', async () => {
     const topics = { orders: { partitions: 1 } };
     await using cluster = await startCluster({ brokers: 1, topics });

@@ -8,6 +8,7 @@ import type {
   ClusterResponse,
   ControlEvent,
   ControlMessage,
+  RestoreRequest,
   ServerOptions,
 } from './control.ts';
 import { EventBatcher } from './events/eventBatcher.ts';
@@ -80,8 +81,7 @@ export class ClusterWorker {
         writeSnapshot(message.path, this.#requireServer().exportData());
         return { type: 'done', id };
       case 'restoreSnapshot':
-        await this.#restoreSnapshot(message.path);
-        return { type: 'done', id };
+        return { ...(await this.#restoreSnapshot(message)), id };
       case 'listGroupTopics': {
         const topics = this.#requireServer().monitor.groups.listTopics(message.groupId);
         return { type: 'groupTopics', id, topics };
@@ -115,16 +115,19 @@ export class ClusterWorker {
     await this.#closeServer(server);
   }
 
-  async #restoreSnapshot(path: string): Promise<void> {
+  async #restoreSnapshot(request: RestoreRequest): Promise<ClusterResponse> {
     const server = this.#server;
     if (server === undefined || this.#startOptions === undefined) throw new RangeError(notRunningReason);
-    const { options, disks } = await prepareRestore(path, server, this.#startOptions, this.#log);
+    const prepared = await prepareRestore(request, server, this.#startOptions, this.#log);
+    if ('expiringTopics' in prepared) return { type: 'done', ...prepared };
+    const { options, disks } = prepared;
     try {
       await this.#closeServer(server);
       this.#server = await this.#startServer(options, disks);
       this.#server.traceRequests(this.#isTracing);
       this.#server.holds.copyFrom(server.holds);
       if (this.#isDebuggerPaused) this.#server.setHold('debugger');
+      return { type: 'done' };
     } catch (error) {
       this.#server = undefined;
       this.#reportFailure(error);

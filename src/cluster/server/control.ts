@@ -275,7 +275,11 @@ export type ClusterRequest =
   | { readonly type: 'status' };
 
 export type ClusterResponse =
-  | { readonly type: 'done'; readonly keptTopics?: readonly string[] }
+  | {
+      readonly type: 'done';
+      readonly keptTopics?: readonly string[];
+      readonly expiringTopics?: readonly string[];
+    }
   /** `obstacle` describes the state of a group that does not meet the condition. */
   | { readonly type: 'groupChecked'; readonly obstacle: string | undefined }
   | { readonly type: 'progress'; readonly groups: readonly GroupProgress[] }
@@ -332,15 +336,27 @@ export type ControlRequest =
   | { readonly type: 'enforceNaming'; readonly policy: NamingPolicy | undefined }
   /** Writes the running cluster to a file. The folder is created, and an existing file is replaced. */
   | { readonly type: 'saveSnapshot'; readonly path: string }
-  /**
-   * Restarts all brokers and the registry from a snapshot, on the same ports and without faults. If the
-   * snapshot is rejected, the cluster is unchanged.
-   */
-  | { readonly type: 'restoreSnapshot'; readonly path: string }
+  | RestoreRequest
   | { readonly type: 'holdPausedClients'; readonly scope: HoldScope; readonly targets: DebugTargets }
   /** Turns the tracing of client requests on or off. */
   | { readonly type: 'traceRequests'; readonly on: boolean }
   | { readonly type: 'listGroupTopics'; readonly groupId: string };
+
+export type DataRequest = Extract<ControlRequest, { readonly type: 'saveSnapshot' | 'restoreSnapshot' }>;
+
+/**
+ * Restarts all brokers and the registry from a snapshot, on the same ports and without faults. If the
+ * snapshot is rejected, the cluster is unchanged.
+ */
+export interface RestoreRequest {
+  readonly type: 'restoreSnapshot';
+  readonly path: string;
+  /**
+   * Applies if retention would delete restored messages. `report` restores nothing, and responds with their
+   * topics as `expiringTopics`. `keep` gives these topics unlimited retention, and `expire` logs them.
+   */
+  readonly expiringMessages: 'report' | 'keep' | 'expire';
+}
 
 /**
  * A message from the worker. Each request gets one response with the same `id`. Messages without an `id` are

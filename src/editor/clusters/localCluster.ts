@@ -4,7 +4,7 @@
  */
 import * as vscode from 'vscode';
 import type { ClusterProfile, ClusterSecurity } from '../../client/model.ts';
-import type { ServerOptions } from '../../cluster/server/control.ts';
+import type { DataRequest, ServerOptions } from '../../cluster/server/control.ts';
 import type { NamingPolicy } from '../../formats/naming/policy.ts';
 import {
   type AttachedCluster,
@@ -215,17 +215,14 @@ export class LocalCluster implements vscode.Disposable {
     return await this.project.reseed(await this.#requireEmbedded(), () => this.#embedded.resetMessages());
   }
 
-  async saveSnapshot(path: string): Promise<void> {
+  /** Saves or restores a snapshot. A restore replaces the connection, which caches metadata and schemas. */
+  async manageData(request: DataRequest): ReturnType<EmbeddedCluster['manageData']> {
     await this.#requireEmbedded();
-    await this.#embedded.manageData({ type: 'saveSnapshot', path });
-  }
-
-  /** Replaces the cluster's data. The connection is replaced too, because it caches metadata and schemas. */
-  async restoreSnapshot(path: string): Promise<void> {
-    await this.#requireEmbedded();
-    await this.#embedded.manageData({ type: 'restoreSnapshot', path });
+    const response = await this.#embedded.manageData(request);
+    if (request.type === 'saveSnapshot' || response.expiringTopics !== undefined) return response;
     await this.project.setUnfinishedSeed(false);
     this.#update({ reconnects: true });
+    return response;
   }
 
   /** Stops the embedded cluster, so that another window can start it with the same data. */

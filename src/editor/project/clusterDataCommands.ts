@@ -1,6 +1,8 @@
 /** The commands that reset the embedded cluster, and save and restore its snapshots. */
 import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';
+import { formatLimitedList } from '../../base/text/formatLimitedList.ts';
+import type { RestoreRequest } from '../../cluster/server/control.ts';
 import { findSnapshot, type SnapshotStore } from '../../services/clusters/embedded/snapshotStore.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import { nameLocalCluster } from '../clusters/nameLocalCluster.ts';
@@ -12,7 +14,7 @@ import { runCommand } from '../commands/runCommand.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { input, loadForPrompt, toInputError } from '../common/quickInputs.ts';
-import { showNotice, showStatus } from '../common/showNotice.ts';
+import { showDialog, showNotice, showStatus } from '../common/showNotice.ts';
 import type { ApplyFirst } from './applyPendingChanges.ts';
 import { pickSnapshot } from './pickSnapshot.ts';
 
@@ -81,7 +83,8 @@ async function saveSnapshot(local: LocalCluster, store: SnapshotStore): Promise<
   const { status } = local;
   // In memory, the held bytes include the unused parts of buffers.
   const minSizeBytes = local.isPersistent && status.kind === 'running' ? status.memory?.heldBytes : undefined;
-  await withViewProgress(() => store.save(name, (path) => local.saveSnapshot(path), minSizeBytes));
+  const write = (path: string) => local.manageData({ type: 'saveSnapshot', path });
+  await withViewProgress(() => store.save(name, write, minSizeBytes));
   showStatus(nameLocalCluster(vscode.l10n.t('Saved snapshot "{0}"', name.trim()), local));
 }
 
@@ -96,12 +99,42 @@ async function restoreSnapshot(local: LocalCluster, store: SnapshotStore): Promi
     'The current topics, messages, offsets, and schemas are replaced. To keep them, save a snapshot first.',
   );
   if (!(await confirmDeletion(question, detail, vscode.l10n.t('Restore')))) return;
-  await withViewProgress(() => local.restoreSnapshot(snapshot.path));
+  const restore = (expiringMessages: RestoreRequest['expiringMessages']) =>
+    withViewProgress(() =>
+      local.manageData({ type: 'restoreSnapshot', path: snapshot.path, expiringMessages }),
+    );
+  const { expiringTopics } = await restore('report');
+  if (expiringTopics !== undefined) {
+    const choice = await promptForExpiringMessages(expiringTopics);
+    if (choice === undefined) return;
+    await restore(choice);
+  }
   const message = vscode.l10n.t(
     'Restored snapshot "{0}". Restart connected applications, because their offsets and schema IDs belong to the replaced data.',
     snapshot.name,
   );
   void showNotice('info', nameLocalCluster(message, local));
+}
+
+async function promptForExpiringMessages(topics: readonly string[]): Promise<'keep' | 'expire' | undefined> {
+  const question = vscode.l10n.t('Keep the old messages of the snapshot?');
+  const paragraphs = [
+    vscode.l10n.t(
+      'Retention would delete messages of these topics within minutes of the restore: {0}.',
+      formatLimitedList(topics, vscode.l10n),
+    ),
+    vscode.l10n.t('To keep them, Eddy gives these topics unlimited retention (retention.ms=-1).'),
+  ];
+  const keep = vscode.l10n.t('Keep Messages');
+  const choice = await showDialog(
+    'warning',
+    question,
+    paragraphs.join('\n\n'),
+    keep,
+    vscode.l10n.t('Let Them Expire'),
+  );
+  if (choice === undefined) return undefined;
+  return choice === keep ? 'keep' : 'expire';
 }
 
 async function offerFirstSnapshot(): Promise<void> {

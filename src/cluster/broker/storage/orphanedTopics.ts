@@ -49,14 +49,22 @@ export function restoreOrphanedTopics(
   const nextProducerId = producerIds.reduce((next, id) => Math.max(next, id + 1), image.nextProducerId);
   const ids = { brokerId: -1, brokerEpoch: -1, nextProducerId };
   image.replay({ type: 'ProducerIds', value: ids }, offset);
-  const logs = [...disks.values()].map((disk) => new MetadataLog(disk.metadataLog, disk.metadataSnapshots));
-  const epochs = [...disks.values()].map(({ quorumState }) => quorumState?.epoch ?? 0);
+  installImage([...disks.values()], image, offset);
+  return orphans.map(({ name }) => name);
+}
+
+/**
+ * Replaces the metadata log of every broker with a snapshot of the image.
+ * @param offset the offset of the image's last change
+ */
+export function installImage(disks: readonly Disk[], image: MetadataImage, offset: number): void {
+  const logs = disks.map((disk) => new MetadataLog(disk.metadataLog, disk.metadataSnapshots));
+  const epochs = disks.map(({ quorumState }) => quorumState?.epoch ?? 0);
   const epoch = Math.max(1, ...epochs, ...logs.map(({ end }) => end.epoch));
   const records = [...imageRecords(image)].map(encodeMetadataRecord);
   const id = { offset: Math.max(offset, ...logs.map(({ endOffset }) => endOffset)) + 1, epoch };
   const snapshot = encodeSnapshot(id, { lastContainedLogTimestamp: 0, records });
   for (const log of logs) log.install(snapshot);
-  return orphans.map(({ name }) => name);
 }
 
 function findOrphanedTopics(

@@ -15,7 +15,7 @@ import { metaPropertiesName } from '../../broker/storage/nodeFiles.ts';
 import type { StoredFiles } from '../../broker/storage/storage.ts';
 import type { StorageLoss } from '../control.ts';
 import { listMemoryFile, type MemoryFileContents, saveCompleteFile } from './memoryFile.ts';
-import { recoverMemoryFile } from './recoverMemoryFile.ts';
+import { type InitialDisks, recoverMemoryFile } from './recoverMemoryFile.ts';
 import { requireWithinLimit } from './requireWithinLimit.ts';
 import { StorageError } from './storageError.ts';
 
@@ -74,13 +74,13 @@ export function writeSnapshot(path: string, nodes: ExportedCluster): void {
 }
 
 /**
- * Checks a snapshot, and passes its contents to `use` without loading them.
+ * Checks a snapshot, and passes its contents to `use`. Only the metadata logs are loaded.
  * @throws RangeError if the snapshot is missing or damaged, or does not fit the cluster
  */
 export async function streamSnapshot<Result>(
   path: string,
   target: SnapshotTarget,
-  use: (contents: MemoryFileContents) => Promise<Result>,
+  use: (contents: MemoryFileContents, metadata: InitialDisks) => Promise<Result>,
 ): Promise<Result> {
   let file: number | undefined;
   try {
@@ -91,8 +91,8 @@ export async function streamSnapshot<Result>(
     const metadata = new Map(
       Array.from(contents.nodes, ([nodeId, files]) => [nodeId, selectMetadata(files)]),
     );
-    recoverMemoryFile({ ...contents, nodes: metadata }, target.nodeIds, target.log);
-    return await use(contents);
+    const disks = recoverMemoryFile({ ...contents, nodes: metadata }, target.nodeIds, target.log);
+    return await use(contents, disks);
   } catch (error) {
     if (error instanceof StorageError) throw error;
     const reason = errorCode(error) === 'ENOENT' ? 'The file does not exist.' : errorMessage(error);

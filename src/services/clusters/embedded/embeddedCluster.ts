@@ -7,8 +7,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { errorMessage } from '../../../base/errors.ts';
 import type { PortDenial } from '../../../base/process/describePortDenial.ts';
 import type {
-  ControlRequest,
   DataConversion,
+  DataRequest,
   MemoryStatus,
   MessagePosition,
   NodeRequest,
@@ -52,8 +52,6 @@ export type StartResult =
   | { readonly kind: 'portUnavailable'; readonly port: number; readonly denial: PortDenial | undefined }
   | { readonly kind: 'otherBrokerCount'; readonly storedCount: number }
   | ClusterFailure;
-
-type DataRequest = Extract<ControlRequest, { readonly type: 'saveSnapshot' | 'restoreSnapshot' }>;
 
 const interruptedStart: StartResult = { kind: 'failed', reason: 'stopped while starting' };
 
@@ -189,9 +187,10 @@ export class EmbeddedCluster {
    * Saves or restores a snapshot.
    * @throws {Error} if the worker rejects the request
    */
-  async manageData(request: DataRequest): Promise<void> {
-    await this.#channel?.request(request, 'done');
+  async manageData(request: DataRequest): Promise<{ readonly expiringTopics?: readonly string[] }> {
+    const response = await this.#channel?.request(request, 'done');
     await this.refreshNodes();
+    return response ?? {};
   }
 
   /** Empties the user topics, and returns the retained topics of Kafka Connect. */

@@ -232,12 +232,15 @@ describe('the files of a temporary cluster', () => {
 
   describe('and a snapshot', () => {
     const path = (): string => join(directory(), 'snapshot');
+    const request = () => ({ type: 'restoreSnapshot', path: path(), expiringMessages: 'expire' }) as const;
 
     it('store replicas once, and restore five times the limit', async () => {
       const { server, topic } = await startFilled(5 * limitBytes);
       writeSnapshot(path(), server.exportData());
       assert.ok(statSync(path()).size < 1.1 * topic.sizeBytes);
-      const { options, disks } = await prepareRestore(path(), server, defaults, assert.fail);
+      const prepared = await prepareRestore(request(), server, defaults, assert.fail);
+      assert.ok('disks' in prepared);
+      const { options, disks } = prepared;
       await server.close();
       const restored = await start(options, disks);
       assert.ok(restored.memory.heldBytes < limitBytes + mebibyte);
@@ -254,7 +257,7 @@ describe('the files of a temporary cluster', () => {
       const names = readdirSync(parent());
       fileSystem.intercept('statfs', () => ({ bsize: 1, bavail: 4 * limitBytes }));
       await assert.rejects(
-        prepareRestore(path(), server, defaults, assert.fail),
+        prepareRestore(request(), server, defaults, assert.fail),
         /is unchanged\. The disk has 64 MiB free, but \d+ MiB are needed/,
       );
       assert.deepEqual(readdirSync(parent()), names);
@@ -265,7 +268,7 @@ describe('the files of a temporary cluster', () => {
       writeSnapshot(path(), server.exportData());
       process.env.EDDY_CACHE_DIR = path();
       await assert.rejects(
-        prepareRestore(path(), server, defaults, assert.fail),
+        prepareRestore(request(), server, defaults, assert.fail),
         /is unchanged\. Eddy cannot write/,
       );
       await topic.readAll();

@@ -45,7 +45,7 @@ describe('the save of an earlier version', () => {
 
   async function assertSnapshot(name: string, value: string): Promise<void> {
     const path = toSnapshotPath(window.paths.snapshotDirectory, name);
-    await window.embedded.manageData({ type: 'restoreSnapshot', path });
+    await window.embedded.manageData({ type: 'restoreSnapshot', path, expiringMessages: 'expire' });
     assert.deepEqual(await window.client.read('orders'), [`0:${value}`]);
   }
 
