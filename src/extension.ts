@@ -12,7 +12,7 @@ import { notifyStoppedActivities } from './editor/activities/stoppedNotice.ts';
 import { registerClusterCommands } from './editor/clusters/clusterCommands.ts';
 import { createClusterStatusItem } from './editor/clusters/clusterStatusItem.ts';
 import { trackContextKeys } from './editor/clusters/contextKeys.ts';
-import { createWindowStorage, followWindow } from './editor/clusters/followWindow.ts';
+import { createWindowStorage, followWindow, recordWindowFolders } from './editor/clusters/followWindow.ts';
 import { LocalCluster } from './editor/clusters/localCluster.ts';
 import { remoteCommands } from './editor/clusters/remoteCommands.ts';
 import { startCommands } from './editor/clusters/startCommands.ts';
@@ -91,6 +91,7 @@ export async function activate(context: vscode.ExtensionContext): Promise<void> 
   const previousFiles = storage.open();
   if (previousFiles !== undefined) await followWindow(storage, previousFiles);
   void storage.removeExpiredFiles();
+  void recordWindowFolders(context, log);
   const services = createServices(context, storage.files, log);
   const { clusters, local, conventions, explorer, activities, practice } = services;
   running = {

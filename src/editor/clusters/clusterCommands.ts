@@ -18,16 +18,17 @@ import { brokerCommands } from './brokerCommands.ts';
 import { confirmDiscard } from './lifecyclePrompts.ts';
 import type { LocalCluster } from './localCluster.ts';
 import { nameLocalCluster } from './nameLocalCluster.ts';
+import { deleteOtherWorkspaceData } from './otherWorkspaceData.ts';
 import { clusterSection, readConfiguredPlace } from './settings.ts';
 import { deleteStoredData } from './storedData.ts';
 
 export function registerClusterCommands(
-  { subscriptions }: vscode.ExtensionContext,
+  context: vscode.ExtensionContext,
   local: LocalCluster,
   remotes: RemoteClusters,
   log: vscode.LogOutputChannel,
 ) {
-  subscriptions.push(watchRestartSettings(local));
+  context.subscriptions.push(watchRestartSettings(local));
   return {
     ...brokerCommands(),
     'eddy.transaction.abort': ({ service, transactionalId }) =>
@@ -47,6 +48,7 @@ export function registerClusterCommands(
       vscode.commands.executeCommand('workbench.action.openSettings', clusterSection),
     'eddy.cluster.showLog': () => log.show(),
     'eddy.cluster.deleteData': () => deleteStoredData(local),
+    'eddy.cluster.deleteOtherData': () => deleteOtherWorkspaceData(context),
   } satisfies Handlers;
 }
 

@@ -2,6 +2,7 @@
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
 import type { CopyOutcome, WindowFiles } from '../../services/clusters/embedded/copyWindowFiles.ts';
+import { recordFolders } from '../../services/clusters/embedded/otherWorkspaces.ts';
 import { WindowStorage } from '../../services/clusters/embedded/windowStorage.ts';
 import { withStatusProgress } from '../common/progress.ts';
 import { showNotice } from '../common/showNotice.ts';
@@ -19,6 +20,20 @@ export function createWindowStorage(
     isWorkspace: () => vscode.workspace.workspaceFile !== undefined,
     warn: (message) => log.warn(message),
   });
+}
+
+/** Other windows show these folders in their list of stored clusters. Never rejects. */
+export async function recordWindowFolders(
+  { storageUri }: vscode.ExtensionContext,
+  log: vscode.LogOutputChannel,
+): Promise<void> {
+  if (storageUri === undefined) return;
+  const folders = (vscode.workspace.workspaceFolders ?? []).map(({ uri }) =>
+    uri.scheme === 'file' ? uri.fsPath : uri.toString(),
+  );
+  await recordFolders(storageUri.fsPath, folders).catch((error) =>
+    log.warn(`could not record the workspace's folders: ${error}`),
+  );
 }
 
 /** Never rejects. */

@@ -37,7 +37,7 @@ import { ClusterProject, type ClusterProjectDependencies } from './clusterProjec
 import { createConnection, getConnectionKey, localProfile } from './createConnection.ts';
 import { chooseBrokerCount, confirmDiscard } from './lifecyclePrompts.ts';
 import { inspectPortConflict, notifyPortConflict } from './portConflict.ts';
-import { hasSelectedDisk, readConfiguredPlace } from './settings.ts';
+import { hasSelectedDisk, onDidChangeConfiguredPlace, readConfiguredPlace } from './settings.ts';
 import { StorageWarnings } from './storageWarnings.ts';
 
 export interface LocalClusterDependencies extends ClusterProjectDependencies {
@@ -56,6 +56,7 @@ export class LocalCluster implements vscode.Disposable {
   readonly #lifecycle: ClusterLifecycle;
   readonly #connectionChanged = new vscode.EventEmitter<void>();
   readonly #statusChanged = new vscode.EventEmitter<void>();
+  readonly #placeListener = onDidChangeConfiguredPlace(() => this.#statusChanged.fire());
   #conflict: PortConflict | undefined;
   #afterConflict: (() => unknown) | undefined;
   #naming: NamingPolicy | undefined;
@@ -248,6 +249,7 @@ export class LocalCluster implements vscode.Disposable {
   }
 
   dispose(): void {
+    this.#placeListener.dispose();
     this.#connectionChanged.dispose();
     this.#statusChanged.dispose();
   }

@@ -28,6 +28,12 @@ export function readConfiguredPlace(): DataPlace {
   return readClusterSettings().persistence === 'none' ? 'none' : 'disk';
 }
 
+export function onDidChangeConfiguredPlace(listener: () => void): vscode.Disposable {
+  return vscode.workspace.onDidChangeConfiguration((change) => {
+    if (change.affectsConfiguration(`${clusterSection}.persistence`)) listener();
+  });
+}
+
 export function hasSelectedDisk(): boolean {
   return readExplicit(vscode.workspace.getConfiguration(clusterSection), 'persistence') === 'workspace';
 }

@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import { hasStoredData, isStoredDataInUse } from '../../services/clusters/embedded/storedData.ts';
+import { listStoredData, requireUnlocked } from '../../services/clusters/embedded/storedData.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { showNotice } from '../common/showNotice.ts';
 import type { LocalCluster } from './localCluster.ts';
@@ -16,19 +16,16 @@ export async function deleteStoredData(local: LocalCluster): Promise<void> {
     void showNotice('warning', runningMessage);
     return;
   }
-  if (!hasStoredData(storagePaths)) {
+  const directories = listStoredData(storagePaths);
+  if (directories.length === 0) {
     const noDataMessage = vscode.l10n.t('There is no stored data for this workspace.');
     void showNotice('info', noDataMessage);
     return;
   }
-  const paragraphs = [
-    vscode.l10n.t(
-      'All topics, messages, consumer groups, offsets, and schemas of this workspace are deleted permanently.',
-    ),
-  ];
-  if (await isStoredDataInUse(storagePaths))
-    paragraphs.push(vscode.l10n.t('A cluster is using the stored data, possibly in another window.'));
+  await requireUnlocked(directories, vscode.l10n);
   const question = vscode.l10n.t('Delete all stored data of the embedded cluster?');
-  if (await confirmDeletion(question, paragraphs.join('\n\n'), vscode.l10n.t('Delete')))
-    await local.deleteSavedData();
+  const detail = vscode.l10n.t(
+    'All topics, messages, consumer groups, offsets, and schemas of this workspace are deleted permanently.',
+  );
+  if (await confirmDeletion(question, detail, vscode.l10n.t('Delete'))) await local.deleteSavedData();
 }

@@ -119,6 +119,8 @@ export const commandTable = {
   'eddy.cluster.deleteData': { title: 'Delete Stored Data…',
     enablement: `${state} != running && ${state} != starting`, palette: true,
     menus: [toolbarItem('explorer', '9_data@1', `${state} =~ /^(stopped|failed|gone)$/`)] },
+  'eddy.cluster.deleteOtherData': { title: 'Delete Data of Other Workspaces…', palette: true,
+    menus: [toolbarItem('explorer', '9_data@2')] },
 
   'eddy.commandLine.install': { title: "Install 'eddy' Command", palette: true,
     menus: [submenuItem('eddy.setup', '3_commandLine@1')] },

@@ -5,7 +5,7 @@ import { errorMessage } from '../../../base/errors.ts';
 import type { ServerOptions } from '../../../cluster/server/control.ts';
 import { type ClusterDataPaths, listDataDirectories } from './dataPaths.ts';
 import type { ClusterFailure, EmbeddedCluster, StartResult } from './embeddedCluster.ts';
-import { requestHandOver } from './handOver.ts';
+import { isLockedByOtherProcess, requestHandOver } from './handOver.ts';
 import type { DataPlace, LifecycleHost, PlanRequest } from './lifecycleHost.ts';
 import {
   type LifecycleCommand,
@@ -16,7 +16,6 @@ import {
 import type { RunTracker } from './runTracker.ts';
 import { type SavedData, SavedDataStore } from './savedDataStore.ts';
 import { withFallbackPorts } from './serverOptions.ts';
-import { isStoredDataInUse } from './storedData.ts';
 
 export interface LaunchOptions {
   /** The options of the run to continue, with the same brokers and ports. */
@@ -173,18 +172,14 @@ export class ClusterLifecycle {
       if (bootstrapServers.length > 0) return await this.#host.attach(bootstrapServers);
     }
     if (this.#store.hasMemoryFile) {
-      await this.#requireUnlocked(signal);
+      for (const directory of listDataDirectories(this.#paths))
+        if (await isLockedByOtherProcess(directory))
+          throw new Error('Another window or process is using the saved data.');
+      signal.throwIfAborted();
       const notify = this.#host.notify.bind(this.#host);
       await this.#store.convertMemoryFile({ prefersDisk: this.#host.hasSelectedDisk(), notify, signal });
     }
     await this.#start({ place, previous }, launch);
-  }
-
-  /** Another window may have started the cluster during a prompt. */
-  async #requireUnlocked(signal: AbortSignal): Promise<void> {
-    if (await isStoredDataInUse(this.#paths))
-      throw new Error('Another window or process is using the saved data.');
-    signal.throwIfAborted();
   }
 
   async #start(request: PlanRequest, launch: Launch): Promise<void> {
@@ -242,7 +237,7 @@ export class ClusterLifecycle {
       launch.brokerChoice ?? (await this.#host.chooseBrokerCount(storedCount, options.ports.length));
     if (choice === undefined) return;
     if (choice === 'keep') return await this.#start({ place, brokerCount: storedCount }, launch);
-    await this.#requireUnlocked(launch.signal);
+    launch.signal.throwIfAborted();
     await this.#store.delete();
     await this.#refreshSavedData();
     await this.#start({ place }, launch);

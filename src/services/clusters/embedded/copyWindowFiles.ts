@@ -4,7 +4,7 @@
  */
 import { constants, existsSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { flushTree } from '../../../base/files/flush.ts';
 import { makeDirectory } from '../../../base/files/makeDirectory.ts';
 import { readdir, rename, rm, stat } from '../../../base/files/retryingFs.ts';
@@ -12,6 +12,7 @@ import { retryWhileBusy } from '../../../base/files/retryWhileBusy.ts';
 import { requireRoom } from '../../../base/storedData/requireRoom.ts';
 import { resolveDataPaths } from './dataPaths.ts';
 import { isLockedByOtherProcess, requestHandOver } from './handOver.ts';
+import { measureDirectories } from './storedData.ts';
 
 export interface WindowFiles {
   /** The extension's storage folder. */
@@ -47,7 +48,7 @@ export async function copyWindowFiles(source: WindowFiles, target: WindowFiles):
   if (copies.length === 0) return 'done';
   if (isOccupied) return 'occupied';
   await makeDirectory(target.directory);
-  requireRoom(target.directory, await measureSources(copies));
+  requireRoom(target.directory, await measureDirectories(copies.map(({ from }) => from)));
   try {
     for (const { from, to } of copies) {
       const isConsistent = await copyUnlocked(from, toStagingPath(to));
@@ -72,14 +73,6 @@ function listCopies(source: WindowFiles, target: WindowFiles): readonly Director
     { from: dirname(from.memoryFile), to: dirname(to.memoryFile) },
     { from: from.snapshotDirectory, to: to.snapshotDirectory },
   ];
-}
-
-async function measureSources(copies: readonly DirectoryCopy[]): Promise<number> {
-  let sizeBytes = 0;
-  for (const { from } of copies)
-    for (const name of await readdir(from, { recursive: true }))
-      sizeBytes += (await stat(join(from, name))).size;
-  return sizeBytes;
 }
 
 /** Returns false if another process locks the directory before or during the copy. */

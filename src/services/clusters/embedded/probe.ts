@@ -88,7 +88,7 @@ export async function readEddyConfigs(
   brokers: ClusterInfo['brokers'],
 ): Promise<Omit<ProbedCluster, 'info'>> {
   const configs = await readBrokerConfigs(client, brokers, [machineConfig, registryConfig]);
-  const machine = configs.get(machineConfig) ?? undefined;
+  const machine = configs.get(machineConfig);
   const isLocalEddy =
     machine !== undefined && (machine === getMachineName() || (await hasOwnMachineId(client, brokers)));
   const url = isLocalEddy && configs.get(registryConfig);
@@ -111,7 +111,7 @@ async function readBrokerConfigs(
   { admin }: ClusterClient,
   brokers: ClusterInfo['brokers'],
   names: readonly string[],
-): Promise<ReadonlyMap<string, string | null>> {
+): Promise<ReadonlyMap<string, string | undefined>> {
   let failure = localError('NETWORK', 'No broker is running.');
   for (const { id } of brokers) {
     const { values, errors } = await admin.describeBrokerConfigs([id], { names });

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { errorCode, errorMessage } from '../../../base/errors.ts';
 import { makeDirectory } from '../../../base/files/makeDirectory.ts';
-import { readdir, rename, rm, writeFile } from '../../../base/files/retryingFs.ts';
+import { readdir, rename, writeFile } from '../../../base/files/retryingFs.ts';
 import { displacedPath, listMemoryFiles } from '../../../base/storedData/memoryFilePaths.ts';
 import { readSaveSummary, type SaveSummary, writeSaveSummary } from '../../../base/storedData/saveSummary.ts';
 import type { DataConversion } from '../../../cluster/server/control.ts';
@@ -19,6 +19,7 @@ import {
   toSnapshotPath,
 } from './dataPaths.ts';
 import type { LifecycleNotice } from './lifecycleHost.ts';
+import { deleteDirectory, listStoredData, requireUnlocked } from './storedData.ts';
 
 export interface SavedData {
   /** Undefined after a crash, and for the data of version 0.4 and earlier. */
@@ -34,7 +35,6 @@ interface ConversionOptions {
 
 /** A broker's directory, or a restore that is committed but not yet completed. */
 const brokerDataName = /^(node-\d+|\.eddy-restore)$/;
-const recursively = { recursive: true, force: true };
 
 export class SavedDataStore {
   readonly #paths: ClusterDataPaths;
@@ -79,11 +79,13 @@ export class SavedDataStore {
     const displaced = displacedPath(memoryFile);
     if (existsSync(displaced))
       await this.#addSnapshot('complete', (path) => rename(displaced, path), options);
-    await deleteDirectory(dirname(memoryFile));
+    await deleteEverywhere(dirname(memoryFile));
   }
 
+  /** @throws {Error} if another process is running the cluster. All windows without a folder share it. */
   async delete(): Promise<void> {
-    for (const directory of listDataDirectories(this.#paths)) await deleteDirectory(directory);
+    await requireUnlocked(listStoredData(this.#paths));
+    for (const directory of listDataDirectories(this.#paths)) await deleteEverywhere(directory);
   }
 
   /** A failure leaves the directory in place. It must not prevent the start, which uses other data. */
@@ -94,7 +96,7 @@ export class SavedDataStore {
       options.signal.throwIfAborted();
       return options.notify({ kind: 'snapshotFailed', directory, reason: errorMessage(error) });
     }
-    await deleteDirectory(directory);
+    await deleteEverywhere(directory);
   }
 
   async #copyToDisk(): Promise<void> {
@@ -139,12 +141,7 @@ function copyMarkerPath(memoryFile: string): string {
   return `${memoryFile}.converting`;
 }
 
-/** Renames the directory first, so that an interruption leaves no partial cluster. */
-async function deleteDirectory(path: string): Promise<void> {
-  for (const directory of listCandidateDirectories(path)) {
-    const deleted = `${directory}.deleted`;
-    await rm(deleted, recursively);
-    if (existsSync(directory)) await rename(directory, deleted);
-    await rm(deleted, recursively);
-  }
+/** Deletes the directory in each storage folder of the workspace. */
+async function deleteEverywhere(path: string): Promise<void> {
+  for (const directory of listCandidateDirectories(path)) await deleteDirectory(directory);
 }

@@ -298,7 +298,7 @@ describe('the project commands', () => {
       const local = {
         embedded,
         reset: mock.fn(async () => keptTopics),
-        saveSnapshot: mock.fn(async (path: string) => writeFileSync(path, '')),
+        manageData: mock.fn(async ({ path }: { path: string }) => writeFileSync(path, '')),
       };
       const store = new SnapshotStore(root, englishLocalizer);
       return { local, handlers: clusterDataCommands(local as never, store, async () => true) };
@@ -336,7 +336,7 @@ describe('the project commands', () => {
       await handlers['eddy.cluster.saveSnapshot'](cluster);
       await handlers['eddy.cluster.saveSnapshot'](cluster);
       assert.deepEqual(user.messages, ['status: Saved snapshot "demo"', 'warning: Replace snapshot "demo"?']);
-      assert.equal(local.saveSnapshot.mock.callCount(), 1);
+      assert.equal(local.manageData.mock.callCount(), 1);
     });
   });
 });

@@ -1,6 +1,6 @@
 /** Tests each command of the lifecycle with real brokers and files. */
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeSaveSummary } from '../../../../../src/base/storedData/saveSummary.ts';
 import type { DataPlace } from '../../../../../src/services/clusters/embedded/lifecycleHost.ts';
@@ -105,6 +105,17 @@ describe('ClusterLifecycle', () => {
     await assertRuns();
     await Promise.all([window.run('stop'), window.run('deleteSaved'), window.run('start')]);
     assert.deepEqual(await window.client.topics(), []);
+  });
+
+  it('keeps the saved data if another window has started it during the prompt', async () => {
+    await startWith('disk');
+    await window.run('stop');
+    const lockFile = join(window.paths.dataDirectory, '.lock');
+    writeFileSync(lockFile, `${process.ppid} - -`);
+    await assert.rejects(window.run('deleteSaved'), /Another window is running the cluster/);
+    rmSync(lockFile);
+    await window.run('start');
+    await assertRuns();
   });
 
   it('deletes the data of a running cluster with a stop or a restart', async () => {

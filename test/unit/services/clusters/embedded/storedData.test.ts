@@ -9,8 +9,9 @@ import {
   resolveDataPaths,
 } from '../../../../../src/services/clusters/embedded/dataPaths.ts';
 import {
-  hasStoredData,
-  isStoredDataInUse,
+  findLockHolder,
+  listStoredData,
+  requireUnlocked,
 } from '../../../../../src/services/clusters/embedded/storedData.ts';
 import { temporaryDirectory } from '../../../cluster/server/storage/temporaryDirectory.ts';
 
@@ -26,27 +27,45 @@ describe('stored data', () => {
   const directory = temporaryDirectory();
   let paths: ClusterDataPaths;
   const lockMemory = () => createFile(join(dirname(paths.memoryFile), lockFileName), `${process.ppid} - -`);
+  const hasData = () => listStoredData(paths).length > 0;
+  const isInUse = async () => (await findLockHolder(listStoredData(paths))) !== undefined;
 
   beforeEach(() => {
     paths = resolveDataPaths(join(directory(), 'workspace', 'eddy'));
   });
 
   it('finds nothing in a new workspace', async () => {
-    assert.deepEqual([hasStoredData(paths), await isStoredDataInUse(paths)], [false, false]);
+    assert.deepEqual([hasData(), await isInUse()], [false, false]);
   });
 
   it('finds the save of an earlier version, and the process that holds its lock', async () => {
     await createFile(temporaryPath(paths.memoryFile));
-    assert.deepEqual([hasStoredData(paths), await isStoredDataInUse(paths)], [true, false]);
+    assert.deepEqual([hasData(), await isInUse()], [true, false]);
     await lockMemory();
-    assert.equal(await isStoredDataInUse(paths), true);
+    assert.equal(await isInUse(), true);
   });
 
   it('finds a cluster on disk and its lock, unless a crash has left that', async () => {
     const lockFile = join(paths.dataDirectory, lockFileName);
     await createFile(lockFile, `${endedPid} - -`);
-    assert.deepEqual([hasStoredData(paths), await isStoredDataInUse(paths)], [true, false]);
+    assert.deepEqual([hasData(), await isInUse()], [true, false]);
     await createFile(lockFile, `${process.ppid} - -`);
-    assert.equal(await isStoredDataInUse(paths), true);
+    assert.equal(await isInUse(), true);
+  });
+
+  it('finds the lock in a further storage folder of the workspace', async () => {
+    await createFile(
+      join(directory(), 'workspace-1', 'eddy', 'cluster', lockFileName),
+      `${process.ppid} - -`,
+    );
+    assert.equal(await isInUse(), true);
+  });
+
+  it('names the lock file if its holder cannot be checked', async () => {
+    await createFile(join(paths.dataDirectory, lockFileName), `${endedPid} other-container -`);
+    await assert.rejects(
+      requireUnlocked(listStoredData(paths)),
+      /running on other-container\..*delete .*\.lock\.$/,
+    );
   });
 });
