@@ -1,4 +1,4 @@
-/** Finds the topics of a snapshot whose retention would delete restored messages, and lifts that retention. */
+/** Finds the topics of a snapshot whose retention would delete restored messages, and can keep them. */
 
 import { readMaxTimestamp } from '../../../formats/protocol/recordBatch.ts';
 import { type BrokerConfigs, dynamicConfigs } from '../../broker/config/configs.ts';
