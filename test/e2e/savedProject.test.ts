@@ -119,7 +119,10 @@ describe('a project file that Eddy has saved', function () {
       await runCommand(page, 'Notifications: Clear All Notifications');
       await runCommand(page, 'Eddy: Save Cluster as Project File');
       await closeDialog(page, 'Merge');
-      await waitForEqual(() => list.locator('.label-name:visible').allInnerTexts(), offers);
+      await waitForEqual(
+        () => list.locator('.quick-input-list-row:first-child .label-name').allInnerTexts(),
+        offers,
+      );
       await list.getByText('0 Selected').waitFor();
       await page.screenshot({ path: join(screenshotDir, 'merge-removals.png') });
       for (const label of selected) await pickLabel(page, label);
@@ -127,8 +130,8 @@ describe('a project file that Eddy has saved', function () {
       await toast(`Saved ${clusterFilePath}`).waitFor();
     };
     await runCli('topic', 'alter', renamed, '--unset', 'retention.ms', '--yes');
-    const reset = `Remove retention.ms of topic ${renamed} from the file`;
-    const oldNames = [`Add topic ${topic} to the file again`, `Add subject ${topic}-value to the file again`];
+    const reset = `retention.ms of topic ${renamed}`;
+    const oldNames = [`topic ${topic}`, `subject ${topic}-value`];
     const before = readClusterFile();
     await merge([reset, ...oldNames], []);
     assert.deepEqual(readClusterFile(), before);

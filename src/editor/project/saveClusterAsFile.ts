@@ -100,16 +100,15 @@ function pickRemovals(
   describe: (entry: ComparedEntry) => string,
   profile: ClusterProfile,
 ): Promise<readonly ComparedEntry[] | undefined> {
+  const remove = vscode.l10n.t('No longer in the cluster. Select to remove it from the file.');
+  const add = vscode.l10n.t('No longer in the file. Select to add it again.');
   const items = removals
     .toSorted((a, b) => Number(a.file === undefined) - Number(b.file === undefined))
-    .map((entry) => {
-      if (entry.file === undefined) {
-        const label = vscode.l10n.t('Add {0} to the file again', describe(entry));
-        return { label, description: vscode.l10n.t('only in the cluster'), value: entry };
-      }
-      const label = vscode.l10n.t('Remove {0} from the file', describe(entry));
-      return { label, description: vscode.l10n.t('no longer in the cluster'), value: entry };
-    });
+    .map((entry) => ({
+      label: describe(entry),
+      detail: entry.file === undefined ? add : remove,
+      value: entry,
+    }));
   return pickMany(items, {
     title: prefixClusterName(vscode.l10n.t('Merge into {0}', clusterFilePath), profile),
     placeholder: vscode.l10n.t('Select the changes to the file. The cluster does not change.'),

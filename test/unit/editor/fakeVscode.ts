@@ -13,6 +13,7 @@ registerHooks({
 
 export interface PickItem {
   readonly label: string;
+  readonly detail?: string;
   readonly picked?: boolean;
 }
 

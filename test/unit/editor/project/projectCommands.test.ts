@@ -215,8 +215,11 @@ describe('the project commands', () => {
       const baseline = listFileEntries({ topics: { orders: {}, deleted: {} } });
       await save(undefined, { project: { getBaseline: () => baseline } });
       assert.deepEqual(
-        user.quickPicks.flat().map(({ label }) => label),
-        ['Remove topic deleted from the file', 'Add topic orders to the file again'],
+        user.quickPicks.flat().map(({ label, detail }) => `${label}: ${detail}`),
+        [
+          'topic deleted: No longer in the cluster. Select to remove it from the file.',
+          'topic orders: No longer in the file. Select to add it again.',
+        ],
       );
       assert.equal(readClusterFile(), text);
     });
