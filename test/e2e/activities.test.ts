@@ -210,12 +210,7 @@ describe('closing the dashboard', function () {
     await finding.click();
     await dashboard.getByRole('button', { name: 'Skip message…' }).click();
     await closeDialog(page, 'Cancel');
-    // The dashboard ignores the same action until the cancelled command has refreshed the side bar.
-    await repeatUntil(
-      page,
-      () => dashboard.getByRole('button', { name: 'Skip message…' }).click({ timeout: 5_000 }),
-      () => page.locator('.monaco-dialog-box').waitFor({ timeout: 5_000 }),
-    );
+    await dashboard.getByRole('button', { name: 'Skip message…' }).click();
     await closeDialog(page, 'Skip This Message');
     const committedBefore = sumCommittedOffsets('invoices');
     await consumer.disconnect();

@@ -104,7 +104,9 @@ async function invoke(
     return void showFailure(host, cluster, error, writes ? connection?.service.profile : undefined);
   } finally {
     const isInRegistry = type === 'registry' || type === 'subject' || type === 'schema';
-    if (refreshes) await (isInRegistry ? host.explorer.registry : host.explorer).refresh();
+    const view = isInRegistry ? host.explorer.registry : host.explorer;
+    // The command does not wait, because the dashboard ignores the same action until the command has ended.
+    if (refreshes) view.refresh().catch((error) => showFailure(host, cluster, error));
   }
 }
 

@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mock } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
 import { localError } from '../../../../src/client/errors.ts';
 import { commandTable } from '../../../../src/views/commands/table.ts';
 import {
@@ -204,6 +205,16 @@ describe('commands of the extension', () => {
     await commands.executeCommand('eddy.group.delete', { group: 'billing' });
     assert.deepEqual(user.messages, ['error: No coordinator. (NETWORK)']);
     assert.equal(refresh.mock.callCount(), 1);
+  });
+
+  it('ends after Cancel without waiting for the refresh, so that the dashboard accepts the next click', async () => {
+    const refresh = Promise.withResolvers<void>();
+    mock.method(Explorer.prototype, 'refresh', () => refresh.promise);
+    selectCluster();
+    await commands.executeCommand('eddy.topic.addPartitions', { topic: 'orders' });
+    refresh.reject(localError('NETWORK', 'No broker.'));
+    await setImmediate();
+    assert.deepEqual(user.messages, ['error: No broker. (NETWORK)']);
   });
 
   it('names the cluster of a failed change in a window with several', async () => {
