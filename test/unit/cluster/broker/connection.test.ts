@@ -445,6 +445,36 @@ describe('pipelined Produce requests', () => {
     assert.deepEqual(getCorrelationIds(client), [1, 2, 3]);
   });
 
+  /** Queues the frames behind a request that waits, disconnects, and returns the number of their appends. */
+  function countAppendsAtDisconnect(createFrames: (test: TestCluster) => readonly Buffer[]): number {
+    const test = startCluster();
+    const client = test.client(1);
+    test.network.isCut = (from) => from !== 1;
+    const versions = { clientSoftwareName: 'test', clientSoftwareVersion: '1' };
+    const other = encodeRequestFrame(apiVersionsApi, 3, { correlationId: 2, clientId: null }, versions);
+    client.send(Buffer.concat([encodeProduce(test, 1, -1), ...other, ...createFrames(test)]));
+    const { log } = test.replica(1, 'orders');
+    assert.equal(log.logEndOffset, 1);
+    client.disconnect();
+    return log.logEndOffset - 1;
+  }
+
+  it('are appended after the client has exited, but only with acks=0', () => {
+    const createFrames = (test: TestCluster) => [0, 0, 1, -1, 0].map((acks) => encodeProduce(test, 3, acks));
+    assert.equal(countAppendsAtDisconnect(createFrames), 3);
+  });
+
+  it('are skipped after the client has exited, if they are truncated or have an unknown version', () => {
+    const createFrames = (test: TestCluster) => {
+      const truncated = encodeProduce(test, 3, 0).subarray(0, -10);
+      truncated.writeInt32BE(truncated.length - 4);
+      const unknownVersion = encodeProduce(test, 4, 0);
+      unknownVersion.writeInt16BE(produceApi.maxVersion + 1, 6);
+      return [truncated, unknownVersion, encodeProduce(test, 5, 0)];
+    };
+    assert.equal(countAppendsAtDisconnect(createFrames), 1);
+  });
+
   it('are removed from the purgatory when the client disconnects', () => {
     const test = startCluster();
     const client = test.client(1);
