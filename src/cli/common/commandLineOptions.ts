@@ -40,6 +40,7 @@ export const commandLineOptions: OptionTable = {
   where: toFlag('--where'),
   key: { name: 'key', describeUse: () => 'send lines such as {"key":…,"value":…}' },
   headers: { name: 'headers', describeUse: (json) => `add "headers":${json}` },
+  'allow-mismatch': undefined,
 };
 
 export function appendFlags(text: string, remedies: readonly Remedy[] | undefined): string {

@@ -48,8 +48,11 @@ export interface OptionWording {
   describeUse(value: string | undefined): string;
 }
 
-/** The options of one front end. It has no entry for an option that it lacks. */
-export type OptionTable = { readonly [Name in OptionName]?: OptionWording | undefined };
+/**
+ * The options of one front end. An entry is undefined if the front end lacks that option. Every entry is
+ * required, so that a new option cannot be forgotten in one of them.
+ */
+export type OptionTable = Readonly<Record<OptionName, OptionWording | undefined>>;
 
 /**
  * Appends a sentence for each remedy that the front end has. Remedies with the same goal are alternatives in

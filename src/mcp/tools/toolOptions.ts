@@ -23,6 +23,19 @@ export const publishOptions: OptionTable = {
   compression: toArgument('compression'),
   key: { name: 'key', describeUse: () => 'give each message a key' },
   headers: { name: 'headers', describeUse: (json) => `add "headers":${json}` },
+  format: undefined,
+  encoding: undefined,
+  separator: undefined,
+  'pad-rows': undefined,
+  'key-separator': undefined,
+  'parse-headers': undefined,
+  'null-marker': undefined,
+  'key-message': undefined,
+  'header-format': undefined,
+  'schema-registry': undefined,
+  register: undefined,
+  where: undefined,
+  'allow-mismatch': undefined,
 };
 
 /** The arguments of `read` and `wait_for`. */

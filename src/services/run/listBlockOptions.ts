@@ -9,7 +9,7 @@ import {
 import type { RecordSide } from '../../formats/schema/wire.ts';
 
 /** The options of a front end that apply to a whole run. */
-export type RunOptions = Pick<OptionTable, 'partitioner' | 'compression' | 'schema-registry'>;
+export type RunOptions = Partial<Pick<OptionTable, 'partitioner' | 'compression' | 'schema-registry'>>;
 
 export function listBlockOptions(l10n: Localizer, runOptions: RunOptions = {}): OptionTable {
   const toFormatLine = (side: RecordSide): OptionWording => ({
@@ -45,6 +45,23 @@ export function listBlockOptions(l10n: Localizer, runOptions: RunOptions = {}): 
       name: '@allow-mismatch',
       describeUse: () => l10n.t('add "-- @allow-mismatch" to the block'),
     },
+    format: undefined,
+    encoding: undefined,
+    separator: undefined,
+    'pad-rows': undefined,
+    'key-separator': undefined,
+    'parse-headers': undefined,
+    'null-marker': undefined,
+    'key-message': undefined,
+    'value-message': undefined,
+    'header-format': undefined,
+    register: undefined,
+    'map-schema-ids': undefined,
+    'no-map-schema-ids': undefined,
+    'keep-partition': undefined,
+    where: undefined,
+    key: undefined,
+    headers: undefined,
   };
 }
 

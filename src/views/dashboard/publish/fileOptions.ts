@@ -118,6 +118,22 @@ export function appendFileRemedies(
     'map-schema-ids': toRow(l10n.t('Schema IDs'), () => describeMapping(true, l10n)),
     'no-map-schema-ids': toRow(l10n.t('Schema IDs'), () => describeMapping(false, l10n)),
     partition: toRow(l10n.t('Partition')),
+    'key-format': undefined,
+    'key-schema': undefined,
+    'key-message': undefined,
+    'value-format': undefined,
+    'value-schema': undefined,
+    'value-message': undefined,
+    'header-format': undefined,
+    'schema-registry': undefined,
+    register: undefined,
+    partitioner: undefined,
+    'keep-partition': undefined,
+    compression: undefined,
+    where: undefined,
+    key: undefined,
+    headers: undefined,
+    'allow-mismatch': undefined,
   };
   return appendRemedies(text, remedies, options, l10n);
 }
