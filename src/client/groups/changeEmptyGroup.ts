@@ -65,9 +65,10 @@ export async function changeEmptyGroup<Outcome>(
     const { members } = group;
     const evidence: StoppedMembers = (await readStoppedMembers(service, groupId)) ?? {
       memberIds: [],
+      absent: [],
       rejoinWaitMs: coordinator.update(group),
     };
-    const { memberIds, absent = [], rejoinWaitMs = 0 } = evidence;
+    const { memberIds, absent, rejoinWaitMs } = evidence;
     const expiring = absent.filter(({ waitMs }) => waitMs !== undefined);
     const runningIds = new Set([...members, ...absent].map(({ memberId }) => memberId));
     for (const memberId of [...memberIds, ...expiring.map((item) => item.memberId)])

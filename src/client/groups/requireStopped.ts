@@ -68,7 +68,7 @@ export async function removeStoppedMembers(
 ): Promise<void> {
   const { group, judgement } = await requireStopped(service, requirement);
   if (judgement === undefined) return;
-  await declareStopped(service, group.groupId, judgement.absent ?? []);
+  await declareStopped(service, group.groupId, judgement.absent);
   // A declared consumer may have sent a heartbeat in the meantime, so only a new judgement counts.
   const stoppedIds = new Set((await readStoppedMembers(service, group.groupId))?.memberIds);
   const stopped = group.members.filter(({ memberId }) => stoppedIds.has(memberId));

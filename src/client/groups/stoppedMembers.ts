@@ -24,9 +24,9 @@ export async function readStoppedMembers(
   topic?: string,
 ): Promise<StoppedMembers | undefined> {
   const judgement = await queryEddy(service, { type: 'listStoppedMembers', groupId }, 'stoppedMembers');
-  if (topic === undefined || judgement?.absent === undefined) return judgement;
+  if (topic === undefined || judgement === undefined) return judgement;
   const absent = judgement.absent.filter(({ topics }) => topics.length === 0 || topics.includes(topic));
-  return { ...judgement, absent, rejoinWaitMs: absent.length === 0 ? 0 : (judgement.rejoinWaitMs ?? 0) };
+  return { ...judgement, absent, rejoinWaitMs: absent.length === 0 ? 0 : judgement.rejoinWaitMs };
 }
 
 /** @throws {KafkaError} `MEMBER_MAY_REJOIN` if an absent consumer counts as running */
@@ -46,7 +46,7 @@ export function rejectAbsentConsumers(
 ): void {
   if (!judgement?.rejoinWaitMs) return;
   const problem = `Nothing was changed, because a consumer of ${groupId} may still be running.`;
-  const evidence = describeAbsentConsumers(judgement.absent ?? [], englishLocalizer);
+  const evidence = describeAbsentConsumers(judgement.absent, englishLocalizer);
   throw localError('MEMBER_MAY_REJOIN', [problem, ...evidence, advice].join(' '));
 }
 

@@ -8,10 +8,10 @@ import type { ClientProcess } from './clientProcess.ts';
 export interface StoppedMembers {
   /** The members whose consumers have stopped. */
   readonly memberIds: readonly string[];
-  /** The consumers that take no part in the group, but count as running. Older clusters omit the field. */
-  readonly absent?: readonly AbsentConsumer[];
+  /** The consumers that take no part in the group, but count as running. */
+  readonly absent: readonly AbsentConsumer[];
   /** The time for which absent consumers still count as running, at least. It is 0 if there is none. */
-  readonly rejoinWaitMs?: number;
+  readonly rejoinWaitMs: number;
 }
 
 /** A former member, or a member that sends no heartbeats. The user can declare it stopped. */

@@ -184,7 +184,7 @@ function createHistories(): Readonly<Record<'own' | 'reported', PictureHistory>>
   return { own: new PictureHistory(), reported: new PictureHistory() };
 }
 
-/** A recreated topic has another ID. Older clusters report no IDs. */
+/** A recreated topic has another ID. Kafka before 2.8 reports no IDs. */
 function toTopicKey(selected: SelectedPicture | undefined): string {
   return `${selected?.topic.name} ${selected?.topic.id}`;
 }

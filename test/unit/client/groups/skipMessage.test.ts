@@ -74,7 +74,7 @@ describe('skipMessage', () => {
     service.committed = undefined;
     const started = { topic, partition: 0, from: 1 };
     const partitions = [{ topic, partition: 1, from: 2 }, started];
-    const response = { groups: [{ partitions }], memberIds: [] };
+    const response = { groups: [{ partitions }], memberIds: [], absent: [], rejoinWaitMs: 0 };
     Object.assign(service, { eddy: async () => ({ request: async () => response }) });
     assert.deepEqual(await skip(), ['behind', undefined]);
     started.from = 2;

@@ -71,7 +71,7 @@ describe('ConsumerTracker', () => {
 
   /** Describes all but the active members. */
   function judge(): readonly string[] {
-    const { memberIds, absent = [], rejoinWaitMs } = tracker.judgeGroup(groupId);
+    const { memberIds, absent, rejoinWaitMs } = tracker.judgeGroup(groupId);
     assert.equal(rejoinWaitMs === 0, absent.length === 0);
     return [
       ...memberIds.map((memberId) => `${memberId} stopped`),

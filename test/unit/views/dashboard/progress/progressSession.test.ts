@@ -115,7 +115,9 @@ describe('ProgressSession', () => {
     const { group } = service;
     const members = group.members.flatMap((member) => [member, { ...member, memberId: 'stopped' }]);
     service.describeGroup = async () => ({ ...group, members });
-    Object.assign(service, { eddy: async () => ({ request: async () => ({ memberIds: ['stopped'] }) }) });
+    Object.assign(service, {
+      eddy: async () => ({ request: async () => ({ memberIds: ['stopped'], absent: [], rejoinWaitMs: 0 }) }),
+    });
     await clock.advance(2_000);
     assert.deepEqual(update?.skips, [
       { id: 'a', group: 'stock', state: 'waiting', members: 1, rejoinSeconds: 0 },
