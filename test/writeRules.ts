@@ -35,6 +35,7 @@ type ReadingMember =
 type CompleteAction = 'consume' | 'createTopic';
 
 const applyClusterFile = 'services/project/applyClusterFile';
+const subjectCopy = 'services/admin/subjectCopy';
 
 /** The files of `src` that may call each writing method. The type check fails if a new method is missing. */
 const callersByMethod: Record<Exclude<Member, ReadingMember | CompleteAction>, readonly string[]> = {
@@ -61,9 +62,19 @@ const callersByMethod: Record<Exclude<Member, ReadingMember | CompleteAction>, r
   electPreferredLeaders: ['editor/explorer/topicActions'],
   produce: ['client/produce/streamPublisher'],
   producePacked: ['client/produce/streamPublisher'],
-  register: ['client/schemas/registerSource', 'client/schemas/versionRegistrar', applyClusterFile],
+  register: [
+    'client/schemas/registerSource',
+    'client/schemas/versionRegistrar',
+    applyClusterFile,
+    subjectCopy,
+  ],
   removeMembers: ['client/groups/removeMembers'],
-  setLevel: ['editor/schemas/changeSubjects', 'client/schemas/versionRegistrar', applyClusterFile],
+  setLevel: [
+    'editor/schemas/changeSubjects',
+    'client/schemas/versionRegistrar',
+    applyClusterFile,
+    subjectCopy,
+  ],
 };
 
 /** Other objects have methods with these names, so their calls need a narrower pattern. */

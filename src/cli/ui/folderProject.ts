@@ -108,6 +108,7 @@ export class FolderProject {
       nameRules: this.#createNameRules(l10n),
       templates: this.templates,
       findPayloads: (topic, listener) => this.#findPayloads(topic, listener),
+      readClusterFile: async () => this.settings.clusterFile,
       findSchemaFiles: () => this.#schemaFiles.list(),
       readText: readSmallFile,
       onDidSaveFile: (listener) => this.#schemaFiles.watch(listener),

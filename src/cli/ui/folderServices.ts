@@ -13,12 +13,14 @@ import { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import { LiveFindings } from '../../services/clusters/live/liveFindings.ts';
 import type { ProgramNames } from '../../services/flow/programNames.ts';
 import { openScanner } from '../../services/lint/openScanner.ts';
+import type { ClusterFile } from '../../services/project/clusterFile.ts';
 import { mergeServerOptions } from '../../services/project/mergeServerOptions.ts';
+import { describeMissingDeclaration } from '../../services/project/topicDeclaration.ts';
 import type { DashboardClusterAccess, DashboardInputs } from '../../views/dashboard/dashboardInputs.ts';
 import { Example } from '../../views/dashboard/example/example.ts';
 import { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
 import { PracticePool } from '../../views/dashboard/groups/practicePool.ts';
-import type { DashboardHost } from '../../views/dashboard/host/dashboardHost.ts';
+import type { DashboardHost, HostDialogs } from '../../views/dashboard/host/dashboardHost.ts';
 import { SendFollower } from '../../views/dashboard/progress/sendFollower.ts';
 import { PublishHistory } from '../../views/dashboard/publish/publishHistory.ts';
 import { ConnectedCluster, type ConnectOptions } from './connectCluster.ts';
@@ -119,6 +121,21 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
   };
 }
 
+/** Unlike the editor, the page cannot apply the cluster file. */
+async function checkDeclaration(
+  { current, remote, control }: FolderCluster,
+  content: ClusterFile,
+  topic: string,
+  host: HostDialogs,
+): Promise<boolean> {
+  if (current === undefined || remote !== undefined || control === undefined) return true;
+  const declared = { ...content, ...(current.registry === undefined && { schemas: {} }) };
+  const reason = await describeMissingDeclaration(declared, topic, current, host.l10n);
+  if (reason === undefined) return true;
+  void host.notify('error', `${reason} ${host.l10n.t('To create it, run "eddy apply".')}`);
+  return false;
+}
+
 function watchCluster(
   cluster: FolderCluster,
   project: FolderProject,
@@ -172,6 +189,7 @@ function toAccess(
     },
     embedded: inProcess,
     select: async () => {},
+    prepareTopic: (topic, host) => checkDeclaration(cluster, settings.clusterFile, topic, host),
     onDidChange: cluster.onDidChange,
     explainReadOnly: (host) => {
       const name = cluster.current?.service.profile.name ?? '';

@@ -38,4 +38,12 @@ export interface CommandConnection extends ClusterConnection {
   getControl(): ClusterControl | undefined;
 }
 
+/**
+ * Offers Apply if the cluster lacks the topic or a subject that the cluster file declares for it. Returns
+ * false if publishing must stop. Apply can restart the cluster, which ends the connection.
+ */
+export async function prepareTopic(cluster: CommandCluster, topic: string): Promise<boolean> {
+  return (await cluster.runCommand('eddy.project.applyForTopic', topic)) === true;
+}
+
 export class ConnectionEndedError extends Error {}

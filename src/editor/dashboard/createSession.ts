@@ -16,6 +16,7 @@ import type { PracticePool } from '../../views/dashboard/groups/practicePool.ts'
 import type { SendFollower } from '../../views/dashboard/progress/sendFollower.ts';
 import type { PublishHistory } from '../../views/dashboard/publish/publishHistory.ts';
 import type { Target } from '../../views/sidebar/tree.ts';
+import { readEditedFile } from '../clusters/projectFile.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { readText } from '../code/findingLocations.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
@@ -87,6 +88,7 @@ function createProject({
     nameRules,
     templates,
     findPayloads: (topic, listener) => payloads.find(topic, listener),
+    readClusterFile: readEditedFile,
     findSchemaFiles,
     listVisibleSchemaFiles,
     readText,

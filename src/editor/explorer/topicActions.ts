@@ -21,6 +21,7 @@ import { publishFile } from '../../views/dashboard/publish/publishFile.ts';
 import type { PublishHistory } from '../../views/dashboard/publish/publishHistory.ts';
 import { topicConfigOwner } from '../../views/sidebar/configOwner.ts';
 import { electionSummary } from '../../views/sidebar/electionSummary.ts';
+import { prepareTopic } from '../commands/commandCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { showTextDocument } from '../common/openEditor.ts';
@@ -50,14 +51,17 @@ export function topicActions(
       editConfigs(service, topicConfigOwner(topic), l10n.t('Configs of {0}', topic), l10n),
     'eddy.topic.addPartitions': addPartitions,
     'eddy.topic.deleteRecords': (target) => deleteMessages(target, live),
-    'eddy.topic.publishFile': (target) =>
-      publishFile({
+    async 'eddy.topic.publishFile'(cluster, target) {
+      if (!(await prepareTopic(cluster, target.topic))) return;
+      target.signal.throwIfAborted();
+      await publishFile({
         ...target,
         ...createWorkspaceScope(),
         findPayloads: (topic) => payloads.find(topic),
         openLine,
         publishHistory,
-      }),
+      });
+    },
     'eddy.topic.clone': (cluster, target) => runCloneWizard(cluster, { ...target, rules: naming.rules() }),
     async 'eddy.topic.copyAsCommand'(target) {
       const { profile } = target.service;

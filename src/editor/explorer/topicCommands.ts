@@ -11,6 +11,7 @@ import { describeClusterResult, prefixClusterName } from '../../client/clusterNa
 import { executeTopicDeletion, planTopicDeletion } from '../../services/admin/topicDeletion.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import { promptForTopic } from '../../views/dashboard/topics/promptForTopic.ts';
+import { readEditedFile } from '../clusters/projectFile.ts';
 import type { CommandCluster, CommandConnection } from '../commands/commandCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
@@ -87,7 +88,7 @@ async function createTopic(
   const defaults = { ...topicDefaults };
   if (typeof partitions === 'number') defaults.partitions = partitions;
   const options = { service, rules: naming.rules(), defaults, code: index.model, name };
-  const topic = await promptForTopic(vsCodeDialogs, options);
+  const topic = await promptForTopic(vsCodeDialogs, { ...options, readClusterFile: readEditedFile });
   if (topic === undefined) return undefined;
   await withViewProgress(() => service.createTopic(topic));
   if (signal.aborted) {

@@ -8,8 +8,10 @@ import { appendClusterName } from '../../client/clusterName.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { EncoderFailure } from '../../client/schemas/encoder.ts';
 import type { KafkaFileBlock, KafkaFileProblem } from '../../formats/kafkaFile/syntax.ts';
+import { findDeclaredValues } from '../../services/project/topicDeclaration.ts';
 import { localizeProblem } from '../../services/run/formatRecord.ts';
 import { type ClusterFailure, describeKafkaError } from '../../services/savedClusters/failure.ts';
+import { readEditedFile } from '../clusters/projectFile.ts';
 import type { CommandCluster, CommandConnection } from '../commands/commandCluster.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { type OpenBlock, revealProblem } from '../common/openBlock.ts';
@@ -120,7 +122,8 @@ export class FailureNotifier {
         return false;
       }
       const replicationFactor = Math.max(1, Math.min(defaults.replicationFactor, brokers.length));
-      await connection.service.createTopic({ name, partitions: defaults.partitions, replicationFactor });
+      const declared = findDeclaredValues(await readEditedFile(name), name, brokers.length);
+      await connection.service.createTopic({ name, ...defaults, replicationFactor, ...declared });
       await this.#topics.refresh(true);
       return true;
     } catch (error) {

@@ -5,6 +5,12 @@ import type { Renames } from '../../services/rename/renamePlan.ts';
 import type { CommandCluster } from '../commands/commandCluster.ts';
 import { copyWithStatus, showNotice, showStatus } from '../common/showNotice.ts';
 import type { KnownTopics } from './knownTopics.ts';
+import { findRenamedSubjects, offerSubjectCopies } from './renamedSubjects.ts';
+
+interface MissingTopic {
+  readonly name: string;
+  readonly partitionCount: number;
+}
 
 /** @param commands the commands that repeat the rename in another repository */
 export async function reportRename(
@@ -15,11 +21,12 @@ export async function reportRename(
 ): Promise<void> {
   const result = describeResult(renames, documents.length);
   const missing = await findMissingTopic(topics, cluster, renames);
+  const subjects = await findRenamedSubjects(cluster, renames);
   const [command] = commands;
   // VS Code saves a refactoring only if it changes several files and `files.refactoring.autoSave` is on.
   const unsaved = documents.filter(({ isDirty }) => isDirty);
   const hasUnseenChange = unsaved.some((document) => document !== vscode.window.activeTextEditor?.document);
-  if (missing === undefined && command === undefined && !hasUnseenChange) return showStatus(result);
+  if ((missing ?? command ?? subjects.sentence) === undefined && !hasUnseenChange) return showStatus(result);
   const sentences = [result];
   const save = vscode.l10n.t('Save Changed Files');
   const actions = hasUnseenChange ? [save] : [];
@@ -32,6 +39,9 @@ export async function reportRename(
     sentences.push(vscode.l10n.t('The topic {0} does not exist yet.', missing.name));
     actions.push(create);
   }
+  const copySubjects = vscode.l10n.t('Copy Subjects…');
+  if (subjects.sentence !== undefined) sentences.push(subjects.sentence);
+  if (missing === undefined && subjects.copies.length > 0) actions.push(copySubjects);
   if (command !== undefined) {
     const isSingle = commands.length === 1;
     const preview = isSingle ? command : `${command} …`;
@@ -49,14 +59,30 @@ export async function reportRename(
     choice = await showNotice(severity, sentences.slice(1).join(' '), ...actions.slice(1));
   }
   if (choice === undefined) return;
-  if (choice !== create) return await copyWithStatus(commands.join('\n'));
-  if (appliesFile) return void (await cluster.runCommand('eddy.project.apply'));
+  if (choice !== create && choice !== copySubjects) return await copyWithStatus(commands.join('\n'));
+  if (missing !== undefined) {
+    const isCreated = appliesFile
+      ? await cluster.runCommand('eddy.project.apply')
+      : await createTopic(topics, cluster, missing);
+    if (!isCreated) return;
+  }
+  await offerSubjectCopies(cluster, subjects.copies);
+}
+
+/** Returns false if the user cancels. */
+async function createTopic(
+  topics: KnownTopics,
+  cluster: CommandCluster,
+  missing: MissingTopic,
+): Promise<boolean> {
   const connection = await cluster.connect();
-  if (connection === undefined || missing === undefined) return;
+  if (connection === undefined) return false;
   // A service that restarts with the new name can auto-create the topic while the notification is open.
   await topics.refresh(true);
-  if (connection.signal.aborted || topics.topic(missing.name) === undefined)
-    await cluster.runCommand('eddy.topic.create', missing.name, missing.partitionCount);
+  if (!connection.signal.aborted && topics.topic(missing.name) !== undefined) return true;
+  return (
+    (await cluster.runCommand('eddy.topic.create', missing.name, missing.partitionCount)) === missing.name
+  );
 }
 
 /** Returns the new topic of a single rename, if the cluster has only the old one. */

@@ -8,11 +8,13 @@ import { SnapshotStore } from '../../services/clusters/embedded/snapshotStore.ts
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import type { VisibleView } from '../clusters/startOnOpen.ts';
 import type { Handlers } from '../commands/register.ts';
+import { runCommand } from '../commands/runCommand.ts';
 import type { LensPacer } from '../common/lensPacer.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import { getWindowId } from '../terminal/editorIds.ts';
 import { registerTerminalCommand } from '../terminal/register.ts';
 import { announceCluster } from './announceCluster.ts';
+import { applyForTopic } from './applyForTopic.ts';
 import { applyPendingChanges } from './applyPendingChanges.ts';
 import { clusterDataCommands } from './clusterDataCommands.ts';
 import { ClusterFileTracker } from './clusterFileTracker.ts';
@@ -52,6 +54,10 @@ export function registerProject(
     'eddy.project.importCompose': (resource) => importFromCompose(names, local, resource),
     'eddy.project.saveCluster': (cluster) => saveClusterAsFile(cluster, local),
     'eddy.project.apply': () => apply(),
+    'eddy.project.applyForTopic': (cluster, topic) =>
+      applyForTopic(local, cluster, String(topic), (reason) =>
+        apply(reason).finally(() => runCommand('eddy.refresh')),
+      ),
     ...clusterDataCommands(local, snapshots, apply),
     'eddy.mcp.copyConfiguration': () => copyMcpConfiguration(terminal.launchers),
     ...terminal.handlers,

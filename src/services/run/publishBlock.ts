@@ -55,6 +55,8 @@ export interface PublishContext extends EncoderContext {
   readonly assumesEmptyTopics?: boolean | undefined;
   /** Returns the random seed of the next block. The same seeds generate the same data. */
   readonly nextRandomSeed?: () => number;
+  /** Called before the schemas of a block's topic are chosen. If it returns false, the block fails. */
+  prepareTopic?(topic: string): Promise<boolean>;
 }
 
 export interface PublishOptions {
@@ -138,6 +140,10 @@ export async function prepareProducer(
       : await readRowFile(rowFile, context);
   if ('failure' in rowResult)
     return { failure: { message: maskSecrets(rowResult.failure, scope.variables) } };
+  if ((await context.prepareTopic?.(planResult.plan.topic.text)) === false) {
+    const message = context.l10n.t('No message was published, because the cluster file is not applied.');
+    return { failure: { message, isCancelled: true } };
+  }
   const allowsMismatch = findPragma(block, allowMismatchPragma) !== undefined;
   const { encoders } = getTopicState(planResult.plan.topic.text, context);
   const loaded = await withEncoders(

@@ -13,6 +13,7 @@ import type { EmbeddedClusterControl } from '../../services/clusters/embedded/em
 import type { Activities } from '../../services/clusters/live/activities.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../services/clusters/live/liveFindings.ts';
+import type { ClusterFile } from '../../services/project/clusterFile.ts';
 import type { TemplateFunctionLoader } from '../../services/run/templates.ts';
 import type { NameRules } from '../sidebar/nameChoices.ts';
 import type { ClusterChoices, DashboardUpdate } from './dashboardProtocol.ts';
@@ -70,6 +71,8 @@ export interface DashboardClusterAccess {
   /** The nodes and clients of the selected cluster, if it is an Eddy cluster. */
   readonly control: ClusterControl | undefined;
   select(id: string): Promise<void>;
+  /** Returns false if the cluster still lacks the topic's declaration. The user is informed already. */
+  prepareTopic?(topic: string, host: DashboardHost): Promise<boolean>;
   /** Fires when `current` or `choices` changes. */
   onDidChange(listener: () => void): Disposable;
   /**
@@ -95,6 +98,8 @@ export interface DashboardProject extends Pick<AdvisorDependencies, 'findPayload
   /** The rules for validating topic names. */
   readonly nameRules: TopicNameRules & { rules(): Omit<NameRules, 'existing'> };
   readonly templates: Pick<TemplateFunctionLoader, 'load'>;
+  /** Returns the content of the cluster file, for the creation of this topic. */
+  readonly readClusterFile?: (topic: string) => Promise<ClusterFile>;
   /** Returns the absolute paths of the `.avsc`, `.proto` and `.schema.json` files, sorted. */
   findSchemaFiles(): Promise<readonly string[]>;
   /** Returns the paths of the schema files that are visible in an editor. */

@@ -4,6 +4,8 @@ import { planTopicCreation } from '../../../analysis/workspace/model/planTopicCr
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import { localError, toKafkaError } from '../../../client/errors.ts';
 import type { ClusterInfo, NewTopic } from '../../../client/model.ts';
+import type { ClusterFile } from '../../../services/project/clusterFile.ts';
+import { findDeclaredValues } from '../../../services/project/topicDeclaration.ts';
 import type { TopicDefaults, TopicNameRules } from '../publish/inspectDraft.ts';
 import type { SessionConnection } from '../viewSession.ts';
 import type { FlowCodeSource } from './flowCode.ts';
@@ -12,6 +14,7 @@ export interface TopicCreationDependencies {
   readonly l10n: FormattingLocalizer;
   readonly flowCode: Pick<FlowCodeSource, 'getDeclaredTopics'>;
   readonly rules: TopicNameRules;
+  readonly readClusterFile?: ((topic: string) => Promise<ClusterFile>) | undefined;
   topicDefaults(): TopicDefaults;
   /** Returns false if the user cancels. A host need not prompt if only its user works with the cluster. */
   confirmNewTopics(topics: readonly NewTopic[]): Promise<boolean>;
@@ -22,8 +25,8 @@ const maxListedFailures = 3;
 const brokerDefaults = { partitions: -1, replicationFactor: -1 };
 
 /**
- * Uses the values that the code declares, and Eddy's defaults for an undeclared topic. A failure does not
- * stop the other topics.
+ * Uses the values that the cluster file or else the code declares, and Eddy's defaults for an undeclared
+ * topic. A failure does not stop the other topics.
  * @throws {KafkaError} if the cluster is read-only, or with the reasons why topics were not created
  */
 export async function createFlowTopics(
@@ -45,7 +48,13 @@ export async function createFlowTopics(
   const failures: string[] = [];
   for (const name of names) {
     const plan = planTopicCreation(name, declared, cluster.brokers.length, l10n);
-    if ('reason' in plan)
+    const inFile = findDeclaredValues(
+      (await deps.readClusterFile?.(name)) ?? {},
+      name,
+      cluster.brokers.length,
+    );
+    if (inFile !== undefined) topics.push({ name, ...brokerDefaults, ...inFile });
+    else if ('reason' in plan)
       failures.push(l10n.t('Left for the application to create: {0}. {1}', name, plan.reason));
     else if (declared.some((topic) => topic.name === name)) topics.push({ name, ...brokerDefaults, ...plan });
     else topics.push({ name, partitions, replicationFactor });

@@ -149,6 +149,7 @@ export class PublishSession implements ViewSession {
       case 'clearSends':
         return this.#deps.publishHistory.clear(this.#deps.clusters().selected);
       case 'createTopic':
+        if (!(await this.#prepareTopic(request.topic))) return;
         return await this.#createTopic(request.topic);
       case 'explainNaming':
         return this.#deps.explainNaming();
@@ -166,7 +167,9 @@ export class PublishSession implements ViewSession {
   async #confirm({ id, draft }: SendRequest, count: number): Promise<boolean> {
     const { connection } = this.#frame;
     if (connection === undefined) return true;
-    const isConfirmed = await this.#deps.confirmMany(connection.service.profile, draft.topic, count);
+    const isConfirmed =
+      (await this.#deps.confirmMany(connection.service.profile, draft.topic, count)) &&
+      (await this.#prepareTopic(draft.topic));
     if (isConfirmed) return this.#checkCurrent({ id, connection });
     this.#postProblems(id, []);
     return false;
@@ -184,6 +187,7 @@ export class PublishSession implements ViewSession {
       if (this.#frame.connection === undefined && selected === 'embedded') {
         await this.#deps.startCluster();
         await this.#frame.refreshMetadata();
+        if (isWanted() && !(await this.#prepareTopic(topic))) controller.abort();
       }
       if (isWanted()) await this.#createTopic(topic);
     } catch (error) {
@@ -344,6 +348,13 @@ export class PublishSession implements ViewSession {
         else this.#deps.publishHistory.add(service.profile, total);
       },
     });
+  }
+
+  async #prepareTopic(topic: string): Promise<boolean> {
+    if (this.#deps.prepareTopic === undefined) return true;
+    if (!(await this.#deps.prepareTopic(topic))) return false;
+    if (!this.#canSend({ topic })) await this.#frame.refreshMetadata();
+    return true;
   }
 
   async #createTopic(name: string): Promise<void> {

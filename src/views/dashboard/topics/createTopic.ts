@@ -14,7 +14,8 @@ export async function createTopic(
   const defaults = cluster.access.topicDefaults;
   const rules = project.nameRules.rules();
   const code = project.flowCode.getModel();
-  const topic = await promptForTopic(host, { service, rules, defaults, code, name });
+  const { readClusterFile } = project;
+  const topic = await promptForTopic(host, { service, rules, defaults, code, readClusterFile, name });
   if (topic === undefined) return false;
   await service.createTopic(topic);
   void host.notify(

@@ -10,6 +10,8 @@ import type { ClusterService } from '../../../client/clusterService.ts';
 import { toKafkaError } from '../../../client/errors.ts';
 import type { NewTopic } from '../../../client/model.ts';
 import { findPlaceholder } from '../../../formats/naming/validity.ts';
+import type { ClusterFile } from '../../../services/project/clusterFile.ts';
+import { findDeclaredValues } from '../../../services/project/topicDeclaration.ts';
 import { joinLabels } from '../../sidebar/labels.ts';
 import { type NameChoice, type NameRules, nameChoices } from '../../sidebar/nameChoices.ts';
 import type { HostDialogs, PickItem } from '../host/dashboardHost.ts';
@@ -30,6 +32,8 @@ export interface CreateTopicOptions {
   readonly rules: Omit<NameRules, 'existing'>;
   readonly defaults: Pick<NewTopic, 'partitions' | 'replicationFactor'>;
   readonly code: WorkspaceModel;
+  /** Returns the project's cluster file, whose declaration of the topic gives the initial values. */
+  readonly readClusterFile?: ((topic: string) => Promise<ClusterFile>) | undefined;
   /** The initial value of the name field. If it is empty, the code's missing topics are offered. */
   readonly name: string;
 }
@@ -48,7 +52,7 @@ const maxOfferedTopics = 50;
 /** Returns undefined if the user cancels. */
 export async function promptForTopic(
   host: HostDialogs,
-  { service, rules, defaults, code, name }: CreateTopicOptions,
+  { service, rules, defaults, code, readClusterFile, name }: CreateTopicOptions,
 ): Promise<NewTopic | undefined> {
   const cluster = await host.loadForPrompt(service.metadata());
   if (cluster === undefined) return undefined;
@@ -61,6 +65,7 @@ export async function promptForTopic(
       host,
       { ...rules, existing: topics.map((topic) => topic.name), missing },
       { partitions, replicationFactor },
+      async (topic) => findDeclaredValues((await readClusterFile?.(topic)) ?? {}, topic, brokers.length),
     ),
     partitionsStep(host),
     replicasStep(host, brokers.length),
@@ -78,19 +83,28 @@ export async function promptForTopic(
   return topic;
 }
 
-/** A topic of the code starts with its declared values, which must not carry over to another name. */
+/** A declared topic starts with its values, which must not carry over to another name. */
 function nameStep(
   host: HostDialogs,
   rules: NameStepRules,
   defaults: CreateTopicOptions['defaults'],
+  findInFile: (topic: string) => Promise<Partial<NewTopic> | undefined>,
 ): WizardStep<TopicDraft> {
-  const { missing } = rules;
+  /** The name whose declared values the draft has. */
+  let declaredName: string | undefined;
   return {
-    run: async ({ name: previous }, position) =>
-      mapStepResult(await promptForName(host, previous, rules, position), (name) => {
-        if (name === previous || !(missing.has(name) || missing.has(previous))) return { name };
-        return { name, ...defaults, configs: {}, ...missing.get(name) };
-      }),
+    async run({ name: previous }, position) {
+      const result = await promptForName(host, previous, rules, position);
+      if (result.kind !== 'next') return result;
+      const name = result.value;
+      const declared = (await findInFile(name)) ?? rules.missing.get(name);
+      const keepsValues = name === declaredName || (declared ?? declaredName) === undefined;
+      declaredName = declared && name;
+      return {
+        kind: 'next',
+        value: keepsValues ? { name } : { name, ...defaults, configs: {}, ...declared },
+      };
+    },
   };
 }
 
@@ -98,14 +112,14 @@ function partitionsStep(host: HostDialogs): WizardStep<TopicDraft> {
   const prompt = host.l10n.t(
     'Number of partitions. This is the maximum number of consumers per group that can read at the same time.',
   );
-  const itemsForText = (text: string): readonly PickItem<Partial<TopicDraft>>[] => {
+  const listItems = (text: string, configs: string): readonly PickItem<Partial<TopicDraft>>[] => {
     const error = validateNumber(host, text, maxPartitions);
     if (error !== undefined) return [{ label: error, icon: 'error', alwaysShow: true, value: undefined }];
     const partitions = Number(text);
     return [
       {
         label: host.l10n.t('Create Topic'),
-        description: host.l10n.t('Partitions: {0}', partitions),
+        description: joinLabels([host.l10n.t('Partitions: {0}', partitions), configs]),
         detail: prompt,
         alwaysShow: true,
         value: { partitions, hasMoreOptions: false },
@@ -118,10 +132,12 @@ function partitionsStep(host: HostDialogs): WizardStep<TopicDraft> {
     ];
   };
   return {
-    run: ({ partitions }, position) =>
-      promptStep(position, (header) =>
+    run({ partitions, configs = {} }, position) {
+      const itemsForText = (text: string) => listItems(text, formatConfigs(configs));
+      return promptStep(position, (header) =>
         host.pick([], { ...header, placeholder: prompt, value: String(partitions), itemsForText }),
-      ),
+      );
+    },
   };
 }
 

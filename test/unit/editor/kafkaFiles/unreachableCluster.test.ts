@@ -34,7 +34,7 @@ function createBlocks(scenario: Scenario, onLine: (line: string) => void) {
   const { consume = async () => onLine('consuming') } = scenario;
   const service = { profile: { name: 'local' }, metadata, admin: { listDeniedTopics }, consume };
   const connection = { service, signal: new AbortController().signal, autoCreatesTopics: false };
-  const cluster = { connect: async () => connection } as never;
+  const cluster = { connect: async () => connection, runCommand: async () => true } as never;
   const scope = { variables: createRunVariables(), definitions: [], producers: new Map() };
   const parts = [
     withStubs({ topics }) as never,

@@ -23,6 +23,7 @@ function prompt(host: ScriptedHost) {
     rules: { enforce: false, check: () => [] },
     defaults: { partitions: 3, replicationFactor: 1 },
     code: code as never,
+    readClusterFile: async () => ({ topics: { stock: { partitions: 6, replicationFactor: 9, configs } } }),
     name: '',
   });
 }
@@ -32,6 +33,12 @@ describe('Create Topic', () => {
     const host = new ScriptedHost('prices', { types: '2', label: 'Create Topic' });
     assert.deepEqual(await prompt(host), { name: 'prices', partitions: 2, replicationFactor: 1, configs });
     assert.deepEqual(host.pickers[0], ['prices', 'refunds']);
+  });
+
+  it('starts with the values of the cluster file, with at most one replica per broker', async () => {
+    const host = new ScriptedHost({ types: 'stock', label: 'stock' }, { types: '6', label: 'Create Topic' });
+    const replicationFactor = createSnapshot().cluster.brokers.length;
+    assert.deepEqual(await prompt(host), { name: 'stock', partitions: 6, replicationFactor, configs });
   });
 
   it('lists the typed name once, before the missing topics that contain it', async () => {

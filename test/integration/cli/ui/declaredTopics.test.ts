@@ -1,0 +1,63 @@
+/** Tests that the dashboard follows the cluster file when it creates a declared topic, or publishes to one. */
+import assert from 'node:assert/strict';
+import { eventually } from '../../../conformance/support.ts';
+import { producerSource } from '../../../unit/analysis/workspace/testFolder.ts';
+import { draft, useFolderFixture } from './folderFixture.ts';
+
+describe('eddy ui with a pending cluster file', () => {
+  const { startEddy, open, folder } = useFolderFixture();
+
+  async function openProject() {
+    const content = {
+      topics: { payments: { partitions: 4, replicationFactor: 3, configs: { 'retention.ms': 60_000 } } },
+      schemas: { 'orders-value': 'order.avsc' },
+    };
+    folder.write({
+      '.eddy/cluster.json': JSON.stringify(content),
+      'order.avsc': '"string"',
+      'app.ts': producerSource('payments'),
+    });
+    const { client, profile, server } = await startEddy({ schemaRegistryPort: 0 });
+    const { openTab, cluster } = await open({
+      ...profile,
+      schemaRegistry: { url: server.schemaRegistry?.url ?? '' },
+    });
+    await eventually('the nodes', () => cluster.access.control);
+    const tab = openTab();
+    await tab.session.receive({ type: 'ready', view: 'flow' });
+    await eventually('the missing topic', async () => {
+      await tab.session.poll();
+      return tab.getOutput().includes('"state":"missing"') || undefined;
+    });
+    return { client, tab };
+  }
+
+  it('creates a missing topic of Flow as declared', async () => {
+    const { client, tab } = await openProject();
+    await tab.session.receive({ type: 'flowCreateTopics', topics: ['payments'] });
+    assert.equal((await client.offsets(['payments'])).length, 4);
+    const { values } = await client.admin.describeTopicConfigs(['payments'], { names: ['retention.ms'] });
+    assert.equal(values.get('payments')?.[0]?.value, '60000');
+  });
+
+  it('does not create a declared topic from Publish', async () => {
+    const { client, tab } = await openProject();
+    await tab.session.receive({ type: 'createTopic', topic: 'payments' });
+    await tab.session.receive({
+      type: 'publish',
+      id: 'a',
+      draft: { ...draft, topic: 'payments' },
+      setsUp: true,
+    });
+    assert.match(tab.getOutput(), /declares the topic payments, which does not exist yet.*eddy apply/);
+    assert.deepEqual(tab.last('draftProblems'), { type: 'draftProblems', id: 'a', problems: [] });
+    assert.ok((await client.metadata()).topics.every(({ name }) => name !== 'payments'));
+  });
+
+  it('does not publish while a declared subject is missing', async () => {
+    const { client, tab } = await openProject();
+    await tab.session.receive({ type: 'publish', id: 'a', draft });
+    assert.match(tab.getOutput(), /declares the subject orders-value, which is not registered yet/);
+    assert.equal((await client.offsets(['orders']))[0]?.high, 0);
+  });
+});
