@@ -75,10 +75,12 @@ export interface AdminService {
   /**
    * Commits offsets on behalf of a group, and creates the group if necessary. If the group has members, the
    * error is `UNKNOWN_MEMBER_ID` with an explanatory message.
+   * @param metadata the text that Kafka stores with each offset. It is empty by default.
    */
   alterGroupOffsets(
     groupId: string,
     offsets: readonly PartitionOffset[],
+    metadata?: string,
   ): Promise<PartitionResults<TopicPartition>>;
 
   /**

@@ -232,6 +232,12 @@ export interface Subtopology {
   readonly changelogTopics: readonly string[];
 }
 
+/**
+ * The metadata of the offsets that expectations commit to a group of their own. Any other commit replaces it,
+ * so it needs no state outside the cluster.
+ */
+export const testGroupMark = 'eddy-expectation';
+
 export interface GroupPartition {
   readonly topic: string;
   readonly partition: number;
@@ -241,6 +247,8 @@ export interface GroupPartition {
   readonly end: number | undefined;
   /** Undefined if the group has no committed offset for this partition. */
   readonly committed: number | undefined;
+  /** True if the committed offset has the metadata `testGroupMark`. */
+  readonly hasTestMark?: true;
   /**
    * The start offset of a share group, which is used instead of a committed offset. The group has finished
    * all records before this offset.

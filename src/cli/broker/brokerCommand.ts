@@ -28,7 +28,7 @@ import {
   mergeArguments,
   selectClusterFile,
 } from '../launch/launchCluster.ts';
-import { parseIntegerOption, parsePort, parseSchema, parseStartArguments } from '../launch/startArguments.ts';
+import { parsePort, parseSchema, parseStartArguments } from '../launch/startArguments.ts';
 import {
   announceUi,
   parseUiOrigin,
@@ -39,9 +39,6 @@ import {
 import { parseSecurity } from './securityArguments.ts';
 
 type BrokerOptionValues = OptionValues<typeof brokerDefinition.options>;
-
-const minLimitMebibytes = 16;
-const maxLimitMebibytes = 1_048_576;
 
 /** Starts the cluster and returns. The cluster runs until it receives a signal or `quit`. */
 export async function brokerCommand(args: readonly string[]): Promise<void> {
@@ -197,9 +194,6 @@ function formatFailure(error: unknown): string | undefined {
 
 function parseExplicitOptions(values: BrokerOptionValues): ExplicitOptions {
   const { 'data-dir': directory, flush, advertise } = values;
-  const memoryLimit = parseLimit(values['memory-limit'], '--memory-limit');
-  const usesNoFiles = values['disk-limit'] === '0' && directory === undefined;
-  const diskLimit = usesNoFiles ? 0 : parseLimit(values['disk-limit'], '--disk-limit');
   const restoresStrays = values['restore-strays'] === true;
   for (const [option, isGiven] of [
     ['--flush', flush !== undefined],
@@ -209,10 +203,8 @@ function parseExplicitOptions(values: BrokerOptionValues): ExplicitOptions {
     if (isGiven === true && directory === undefined) throw new UsageError(`${option} requires --data-dir`);
   const schemaRegistryPort = parsePort(values['schema-registry'], '--schema-registry');
   return {
-    ...parseStartArguments(values),
+    ...parseStartArguments(values, directory !== undefined),
     ...(schemaRegistryPort !== undefined && { schemaRegistry: true, schemaRegistryPort }),
-    memoryLimitMebibytes: memoryLimit,
-    diskLimitMebibytes: diskLimit,
     ...(directory !== undefined && {
       storage: {
         directory,
@@ -223,11 +215,6 @@ function parseExplicitOptions(values: BrokerOptionValues): ExplicitOptions {
     security: parseSecurity(values),
     ...(advertise !== undefined && { advertisedHost: advertise }),
   };
-}
-
-function parseLimit(text: string | undefined, option: string): number | undefined {
-  if (text === undefined) return undefined;
-  return parseIntegerOption(text, option, minLimitMebibytes, maxLimitMebibytes);
 }
 
 function parseFlush(text: string | undefined): FlushPolicy {

@@ -53,7 +53,6 @@ export const brokerDefinition = {
     'hold-paused-clients': flag(
       'for debugging: connected but silent clients never time out; hides slow handlers',
     ),
-    'memory-limit': text('MIB', 'memory for messages; what does not fit goes to files', { fallback: '1024' }),
     'data-dir': text('DIR', 'store data in this directory, and reuse it at the next start', {
       fallback: 'in memory',
     }),

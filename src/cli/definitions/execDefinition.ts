@@ -11,6 +11,8 @@ export const startOptions = {
   topic: list('name:partitions', 'create a topic at startup'),
   schema: list('SUBJECT=FILE', 'register this .avsc, .proto or .json file at startup'),
   set: list('NAME=VALUE', 'set a broker config, such as num.partitions=1'),
+  'memory-limit': text('MIB', 'memory for messages; what does not fit goes to files', { fallback: '1024' }),
+  'disk-limit': text('MIB', 'limit for messages in files; 0 uses no files', { fallback: '10240' }),
   'fast-rejoin': flag('a restarted consumer does not wait for its old session to expire'),
   'no-process-lookup': flag('do not look up the process, program and folder of each client'),
 };

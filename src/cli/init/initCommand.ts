@@ -167,7 +167,13 @@ async function offerTopics(
   const model = await withCodeProgress(async (progress) =>
     code?.read({ timeoutMs: longScanTimeoutMs, progress }),
   );
-  const { references = [], declaredTopics = [], unanalyzedPaths = [], problem } = model ?? {};
+  const {
+    references = [],
+    declaredTopics = [],
+    connectStorageTopics = [],
+    unanalyzedPaths = [],
+    problem,
+  } = model ?? {};
   const gap = describeScanGap(unanalyzedPaths);
   if (gap !== undefined) note?.(gap);
   if (problem !== undefined) {
@@ -175,7 +181,7 @@ async function offerTopics(
     const warning = `No topics were added from your code ("eddy init --add-topics"). ${problem}`;
     return { ...none, warnings: [warning] };
   }
-  const scanned = { references, declaredTopics };
+  const scanned = { references, declaredTopics, connectStorageTopics };
   const { topics, notes, defaultPartitions } = findCodeTopics(scanned, content, validateTopicConfig);
   if (topics.size === 0 && !hasAddTopics) return none;
   if (topics.size === 0)

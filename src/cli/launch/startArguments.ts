@@ -9,25 +9,37 @@ import type { InitialSchema } from './initialSchemas.ts';
 
 const maxBrokers = 9;
 const maxPort = 65_535;
+const minLimitMebibytes = 16;
+const maxLimitMebibytes = 1_048_576;
 
 export type FileArguments = Pick<StartArguments, 'file' | 'no-file'>;
 export type StartArguments = OptionValues<typeof startOptions>;
 
-/** @throws {UsageError} */
-export function parseStartArguments({
-  port,
-  brokers,
-  topic = [],
-  set = [],
-  'fast-rejoin': fastRejoin,
-  'no-process-lookup': skipsProcessLookup,
-}: StartArguments): ExplicitOptions {
+/**
+ * @param isStored true for a cluster with a data directory, which cannot work without files
+ * @throws {UsageError}
+ */
+export function parseStartArguments(
+  {
+    port,
+    brokers,
+    topic = [],
+    set = [],
+    'memory-limit': memoryLimit,
+    'disk-limit': diskLimit,
+    'fast-rejoin': fastRejoin,
+    'no-process-lookup': skipsProcessLookup,
+  }: StartArguments,
+  isStored = false,
+): ExplicitOptions {
   const count = brokers === undefined ? undefined : parseIntegerOption(brokers, '--brokers', 1, maxBrokers);
   return {
     brokers: count,
     port: parsePort(port, '--port', count),
     topics: topic.map(parseTopic),
     configs: Object.fromEntries(set.map(parseConfig)),
+    memoryLimitMebibytes: parseLimit(memoryLimit, '--memory-limit'),
+    diskLimitMebibytes: diskLimit === '0' && !isStored ? 0 : parseLimit(diskLimit, '--disk-limit'),
     ...(fastRejoin !== undefined && { fastRejoin }),
     ...(skipsProcessLookup && { processLookup: false }),
   };
@@ -36,6 +48,11 @@ export function parseStartArguments({
 /** @param count the number of consecutive ports that are needed */
 export function parsePort(text: string | undefined, option: string, count = 1): number | undefined {
   return text === undefined ? undefined : parseIntegerOption(text, option, 0, maxPort - count + 1);
+}
+
+function parseLimit(text: string | undefined, option: string): number | undefined {
+  if (text === undefined) return undefined;
+  return parseIntegerOption(text, option, minLimitMebibytes, maxLimitMebibytes);
 }
 
 function parseTopic(text: string): ExplicitTopic {

@@ -106,7 +106,6 @@ async function runAll(
   sendChoices: SendChoices,
 ): Promise<{ readonly code: number; readonly files: readonly FileResults[] }> {
   const files: FileResults[] = [];
-  const newGroups = new Set<string>();
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop.abort());
   const code = await withCluster(cluster, async (service, registry) => {
@@ -133,7 +132,6 @@ async function runAll(
         l10n: englishLocalizer,
         signal: stop.signal,
         onWarning,
-        newGroups,
         waitingAdvice: cluster.yes || embedded ? undefined : 'To commit past them, add --yes.',
         // A script cannot respond to a prompt, so it continues after a warning.
         async approveSideEffect(effect: SideEffect) {

@@ -39,6 +39,7 @@ export async function alterGroupOffsets(
   pool: ConnectionPool,
   groupId: string,
   offsets: readonly PartitionOffset[],
+  committedMetadata = '',
 ): Promise<PartitionResults<TopicPartition>> {
   const topics = groupByTopic(offsets).map(({ topic, items }) => ({
     name: topic,
@@ -46,7 +47,7 @@ export async function alterGroupOffsets(
     partitions: items.map(({ partition, offset }) => ({
       partitionIndex: partition,
       committedOffset: offset,
-      committedMetadata: '',
+      committedMetadata,
     })),
   }));
   const { items, failures } = await withCoordinator(pool, groupId, 'Read', async (coordinator) => {

@@ -10,13 +10,14 @@ import type { ConnectionPool } from '../connection/connectionPool.ts';
 import type { GroupDescription } from '../connection/groupTopicMemory.ts';
 import { groupByBroker } from '../connection/metadata.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
-import type {
-  BrokerInfo,
-  GroupDetail,
-  GroupPartition,
-  GroupSummary,
-  PartitionOffset,
-  PartitionOffsets,
+import {
+  type BrokerInfo,
+  type GroupDetail,
+  type GroupPartition,
+  type GroupSummary,
+  type PartitionOffset,
+  type PartitionOffsets,
+  testGroupMark,
 } from '../model.ts';
 import { fetchCommittedOffsets } from './committedOffsets.ts';
 import {
@@ -30,7 +31,7 @@ import { describeShareOffsets, type ShareProgress } from './shareOffsets.ts';
 
 /** A described group, before the end offsets are added. */
 export type GroupState = Omit<GroupDetail, 'partitions'> & {
-  readonly committed: readonly PartitionOffset[];
+  readonly committed: readonly (PartitionOffset & Pick<GroupPartition, 'hasTestMark'>)[];
   /** The progress of a share group. */
   readonly shared?: readonly ShareProgress[];
 };
@@ -169,9 +170,7 @@ export function listGroupPartitions(group: GroupState): readonly TopicPartition[
 export function withLag(group: GroupState, ranges: readonly PartitionOffsets[]): GroupDetail {
   const { committed, shared = [], ...rest } = group;
   const rangeByKey = new Map(ranges.map((range) => [partitionKey(range.topic, range.partition), range]));
-  const committedByKey = new Map(
-    committed.map((item) => [partitionKey(item.topic, item.partition), item.offset]),
-  );
+  const committedByKey = new Map(committed.map((item) => [partitionKey(item.topic, item.partition), item]));
   const shareProgressByKey = new Map(shared.map((item) => [partitionKey(item.topic, item.partition), item]));
   const ownerByKey = new Map<string, string>();
   for (const { memberId, assignment } of group.members) {
@@ -182,12 +181,14 @@ export function withLag(group: GroupState, ranges: readonly PartitionOffsets[]):
   const partitions = listGroupPartitions(group).map(({ topic, partition }): GroupPartition => {
     const key = partitionKey(topic, partition);
     const range = rangeByKey.get(key);
-    const offsets = { start: range?.low, end: range?.high, committed: committedByKey.get(key) };
+    const { offset, hasTestMark } = committedByKey.get(key) ?? {};
+    const offsets = { start: range?.low, end: range?.high, committed: offset };
     const { lag, removed } = subtractOffsets(offsets);
     return {
       topic,
       partition,
       ...offsets,
+      ...(hasTestMark && { hasTestMark }),
       ...(group.type === 'share' ? { startOffset: shareProgressByKey.get(key)?.offset } : {}),
       lag: shareProgressByKey.get(key)?.lag ?? lag,
       removed,
@@ -255,6 +256,7 @@ async function fetchCommitted(
             topic: topic.name,
             partition: partition.partitionIndex,
             offset: partition.committedOffset,
+            ...(partition.metadata === testGroupMark && { hasTestMark: true as const }),
           })),
       ),
     ]),

@@ -94,7 +94,7 @@ export async function loadEncoder(request: EncoderRequest, context: EncoderConte
         l10n.t('{0} sets the frame "glue" for this topic, which Eddy can read but not write.', choicesPath),
       );
     }
-    const source = file === undefined ? undefined : await readSchemaFile(file, choice);
+    const source = file === undefined ? choice.source : await readSchemaFile(file, choice);
     localEncoder = source && { ...(await createEncoder(source, requested, context, anyTypes)), file };
     if (localEncoder !== undefined && (await isUnframed(choice, subject, registry)))
       return { encoder: localEncoder };
@@ -168,7 +168,7 @@ function chooseSchema(
   }
   return {
     ...requestedChoice,
-    frame: origin.type === 'file' ? 'none' : 'confluent',
+    frame: origin.type === 'registeredFile' ? 'confluent' : 'none',
     protoPaths: choices.protoPaths,
     ...(root !== undefined && { root }),
     ...(teamChoice?.subject !== undefined && { subject: teamChoice.subject }),

@@ -137,11 +137,12 @@ export class SchemaCache {
     return this.#backoffFailure() ?? (await this.#loadAndCache(key, load, true));
   }
 
-  /** Returns undefined if the choice names neither a file nor a subject. */
+  /** Returns undefined if the choice has no file, inline schema or subject. */
   async getByChoice(choice: SchemaChoice): Promise<SchemaLookup | undefined> {
-    const { file, subject } = choice;
+    const { file, source, subject } = choice;
     let lookup: SchemaLookup | undefined;
     if (file !== undefined) lookup = await this.#getByFile(file, choice);
+    else if (source !== undefined) lookup = await this.#getInline(source, choice);
     else if (subject !== undefined) lookup = await this.#getBySubject(subject, choice);
     if (lookup !== undefined && 'reason' in lookup) this.lastProblem ??= lookup.reason;
     return lookup;
@@ -190,6 +191,12 @@ export class SchemaCache {
       }));
     };
     return await (this.#getCached(file) ?? this.#loadAndCache(file, load, false));
+  }
+
+  async #getInline(source: SchemaSource, choice: SchemaChoice): Promise<SchemaLookup> {
+    const key = `${source.kind} ${source.text}`;
+    return await (this.#getCached(key) ??
+      this.#loadAndCache(key, () => this.#compile(source, {}, choice), true));
   }
 
   #peek(key: string): SchemaSource | undefined {

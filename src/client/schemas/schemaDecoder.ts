@@ -97,7 +97,7 @@ export class SchemaDecoder {
 
   hasChosenSchema(side: RecordSide): boolean {
     const choice = this.#options.choices[side];
-    return (choice?.file ?? choice?.subject) !== undefined;
+    return (choice?.file ?? choice?.source ?? choice?.subject) !== undefined;
   }
 
   /**

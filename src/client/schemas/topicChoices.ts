@@ -19,7 +19,8 @@ import {
   toPlainValue,
 } from '../../formats/schema/exactJson.ts';
 import { problemAt } from '../../formats/schema/jsonRules.ts';
-import type { SchemaOrigin } from '../../formats/schema/origin.ts';
+import type { RequestedSchema } from '../../formats/schema/origin.ts';
+import type { SchemaSource } from '../../formats/schema/schema.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
 import { choiceRule, isFormat, topicChoicesRule } from './topicChoicesRule.ts';
 
@@ -51,6 +52,8 @@ export interface SchemaChoice extends SchemaChoiceEntry {
   /** Files outside this folder are never read. */
   readonly root?: string;
   readonly protoPaths?: readonly string[];
+  /** An inline schema, which takes the place of a file. */
+  readonly source?: SchemaSource;
 }
 
 /** The keys, the values, or the headers with one name. */
@@ -166,7 +169,8 @@ export function withChoice(text: string, root: string, choice: TopicChoice): str
  * Converts a schema reference from a `.kafka` file or the command line. Returns undefined if it names no file
  * or subject.
  */
-export function originToChoice(origin: SchemaOrigin, folder: string): SchemaChoice | undefined {
+export function originToChoice(origin: RequestedSchema['origin'], folder: string): SchemaChoice | undefined {
+  if (origin.type === 'inline') return { source: origin.source };
   if (origin.type !== 'subject') return { file: resolve(folder, origin.path) };
   const { subject, version } = origin;
   return subject === undefined ? undefined : { subject, ...(version !== 'latest' && { version }) };

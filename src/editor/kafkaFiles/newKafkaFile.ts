@@ -3,9 +3,10 @@
 import * as vscode from 'vscode';
 import { loadTopicEncoders } from '../../client/produce/encoding/topicEncoders.ts';
 import { loadEncoder } from '../../client/schemas/encoder.ts';
-import { emptyText, type ProducerText, writeProducerText } from '../../formats/kafkaFile/producerText.ts';
+import { emptyText, type ProducerText } from '../../formats/kafkaFile/producerText.ts';
 import { createKnownSample } from '../../formats/messages/shape/createKnownSample.ts';
 import { applySchemaFile } from '../../services/run/applySchemaFile.ts';
+import { toComments, writeShareableBlock } from '../../services/run/omitCredentials.ts';
 import { readTopicShape, type ShapeSource } from '../../views/dashboard/publish/readTopicShape.ts';
 import { combineSources } from '../../views/dashboard/publish/suggestDraft.ts';
 import { describeEncoders } from '../../views/dashboard/publish/topicEncoding.ts';
@@ -34,8 +35,8 @@ export async function writeKafkaFile(source: Sources, topic: string): Promise<st
   const { text, notes }: Suggestion = shape
     ? { text: shape.example, notes: [vscode.l10n.t('Based on the recent messages in {0}.', topic)] }
     : await suggestWithoutMessages(source, topic);
-  const comments = notes.map((note) => `-- ${note.replaceAll(/\s+/g, ' ')}\n`);
-  return `${comments.join('')}\n${writeProducerText({ ...text, topic, partition: null, timestamp: '' })}`;
+  const block = writeShareableBlock({ ...text, topic, partition: null, timestamp: '' }, vscode.l10n);
+  return `${toComments(notes)}\n${block}`;
 }
 
 /** A format in `.eddy/schemas.json` takes precedence over the serializers in the workspace. */

@@ -127,12 +127,14 @@ export class SchemaChecks
    */
   provideDocumentLinks(document: vscode.TextDocument): vscode.DocumentLink[] {
     return this.#getCheckedBlocks(document).flatMap(({ block, start }) =>
-      findSchemaUses(block).map(({ span, side }) => {
-        const query = encodeURIComponent(JSON.stringify([start, side]));
-        const target = vscode.Uri.parse(`command:${openCommand}?${query}`);
-        const link = new vscode.DocumentLink(spanToRange(document, shiftSpan(span, start)), target);
-        return Object.assign(link, { tooltip: vscode.l10n.t('Open schema') });
-      }),
+      findSchemaUses(block)
+        .filter(({ format }) => format.origin.type !== 'inline')
+        .map(({ span, side }) => {
+          const query = encodeURIComponent(JSON.stringify([start, side]));
+          const target = vscode.Uri.parse(`command:${openCommand}?${query}`);
+          const link = new vscode.DocumentLink(spanToRange(document, shiftSpan(span, start)), target);
+          return Object.assign(link, { tooltip: vscode.l10n.t('Open schema') });
+        }),
     );
   }
 
@@ -150,7 +152,7 @@ export class SchemaChecks
     if (document === undefined || positionedBlock === undefined || schemaUse === undefined) return;
     const { origin } = schemaUse.format;
     // Open a schema file without loading it, so that the link also works if the file has errors.
-    if (origin.type !== 'subject')
+    if ('path' in origin)
       return await openSchema({ file: resolve(getBaseFolder(document.uri), origin.path) });
     if ((await connect()) === undefined) return;
     const { encoder, failure } = await this.#load(document, positionedBlock, schemaUse, Date.now());

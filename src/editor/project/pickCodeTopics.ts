@@ -17,11 +17,12 @@ export async function pickCodeTopics(
   { content, scriptWarning }: ComposeImport,
 ): Promise<CodeTopics> {
   await scanFolder(names, folder);
-  const { references, declaredTopics, unanalyzedPaths } = names.index.model;
+  const { references, declaredTopics, connectStorageTopics, unanalyzedPaths } = names.index.model;
   const isInFolder = ({ root }: { readonly root: string }) => root === folder.uri.fsPath;
   const code = {
     references: references.filter(isInFolder),
     declaredTopics: declaredTopics.filter(isInFolder),
+    connectStorageTopics,
   };
   const { findCodeTopics, describeUnreadValues, configChecks } = await import(
     '../../services/threads/projectBundle.ts'

@@ -1,5 +1,4 @@
 /** Finds a value that a Markdown heading has cut short. Each line that starts with `###` ends a block. */
-import { tryParseJson } from '../../base/json/tryParseJson.ts';
 import {
   createProblem,
   findPragma,
@@ -8,7 +7,7 @@ import {
   type PositionedBlock,
   truncateText,
 } from './syntax.ts';
-import { parseTemplate } from './template.ts';
+import { isJsonTemplate } from './variables/rows.ts';
 
 /** A separator with a title, directly below a line that is not blank. */
 const heading = /(?<=\S[^\S\r\n]{0,100})(\r\n|\n|\r)(#{3,}[^\S\r\n]*[^\s#][^\r\n]*)/y;
@@ -35,13 +34,3 @@ export function findCutValue(file: KafkaFile, { end, block }: PositionedBlock): 
 }
 
 const nextBlock = /^(?:PRODUCER|CONSUMER)/gm;
-
-function isJsonTemplate(text: string): boolean {
-  let json = '';
-  let end = 0;
-  for (const call of parseTemplate(text, true).calls) {
-    json += `${text.slice(end, call.start)}1`;
-    end = call.end;
-  }
-  return tryParseJson(json + text.slice(end)) !== undefined;
-}

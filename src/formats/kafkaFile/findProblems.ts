@@ -8,6 +8,7 @@ import { expectationProblems } from './expectation.ts';
 import { findCutValue } from './findCutValue.ts';
 import { findMergeConflicts } from './findMergeConflicts.ts';
 import { misattachedGuardProblems, trailingGuardProblems } from './guards.ts';
+import { jsonFormatProblems } from './jsonFormatProblems.ts';
 import { checkMistypedHeader, orphanLineProblems } from './orphanLines.ts';
 import { type PlanResult, planConsumer, planProducer } from './plan.ts';
 import { checkMalformedPragma } from './pragmaProblems.ts';
@@ -126,6 +127,7 @@ function producerProblems(
     ...headerProblems(findProperty(block, 'headers')?.value),
     ...strayLineProblems(block),
     ...valueProblems(block),
+    ...jsonFormatProblems(block, functions),
   ];
 }
 
@@ -209,7 +211,7 @@ function duplicateProblems(properties: readonly BlockProperty[]): readonly Kafka
         'property-duplicate',
         'warning',
         name,
-        'Duplicate property "{0}": the last one is used.',
+        'Duplicate property "{0}". Remove all but one.',
         name.text,
       ),
     );

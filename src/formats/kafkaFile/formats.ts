@@ -5,12 +5,12 @@
 
 import { errorMessage } from '../../base/errors.ts';
 import { parseJson } from '../schema/exactJson.ts';
-import { formatNameByKind, parseSchemaOrigin } from '../schema/origin.ts';
-import type { Schema } from '../schema/schema.ts';
+import { formatNameByKind } from '../schema/origin.ts';
+import type { Schema, SchemaProblem } from '../schema/schema.ts';
 import { formatFloat } from './floats.ts';
 import { decodeMessagePack, encodeMessagePack } from './messagePack.ts';
-import { readSchemaFormat, type SchemaFormat } from './schemaFormat.ts';
-import { createProblem, truncateText, type ValueOrProblem } from './syntax.ts';
+import { readSchemaFormat, readSchemaProperty, type SchemaFormat } from './schemaFormat.ts';
+import { createProblem, type KafkaFileProblem, truncateText, type ValueOrProblem } from './syntax.ts';
 import { formatValues } from './vocabulary.ts';
 
 export const encodings = ['utf8', 'utf16le', 'base64', 'latin1', 'hex', 'ascii'] as const;
@@ -28,6 +28,7 @@ export type Encoding = (typeof encodings)[number];
 export type DataFormat =
   | { readonly name: 'string'; readonly encoding: Encoding }
   | { readonly name: 'double' | 'float' | 'integer' | 'long' | 'short' | 'uuid' | 'msgpack' }
+  | { readonly name: 'json' }
   | SchemaFormat
   /** Hides the key or value. Only consumers can use it. */
   | { readonly name: 'none' };
@@ -58,6 +59,7 @@ export function readFormat(text: string, forConsumer: boolean): ValueOrProblem<D
     case 'long':
     case 'short':
     case 'uuid':
+    case 'json':
     case 'msgpack':
       return { value: { name } };
     case 'none':
@@ -93,14 +95,22 @@ export function readFormat(text: string, forConsumer: boolean): ValueOrProblem<D
  */
 export function withSchema(format: DataFormat, text: string): ValueOrProblem<DataFormat> {
   if (text === '') return { value: format };
-  if (format.name === 'schema' && format.origin.type !== 'file') {
-    return { value: { ...format, origin: parseSchemaOrigin(text) } };
+  const reject = (template: string): ValueOrProblem<DataFormat> => ({
+    problem: createProblem('schema', 'error', { start: 0, end: text.length }, template, truncateText(text)),
+  });
+  if (format.name === 'json') {
+    const origin = readSchemaProperty(text, 'JSON');
+    if (origin.type === 'inline' || origin.type === 'file')
+      return { value: { name: 'schema', kind: 'JSON', origin, message: undefined, keepsText: true } };
+    return reject(
+      'The format json needs an inline schema or file(path). For "{0}", use the format json-schema.',
+    );
   }
-  const template =
-    format.name === 'schema'
-      ? 'The format already names a schema file. Remove that file or "{0}".'
-      : 'Schema "{0}" requires the format avro, protobuf, or json-schema.';
-  return { problem: createProblem('schema', 'error', { start: 0, end: text.length }, template, text) };
+  if (format.name !== 'schema')
+    return reject('Schema "{0}" requires the format avro, protobuf, or json-schema.');
+  if (format.origin.type === 'file')
+    return reject('The format already names a schema file. Remove that file or "{0}".');
+  return { value: { ...format, origin: readSchemaProperty(text, format.kind) } };
 }
 
 function readEncoding(text: string, argument: string): ValueOrProblem<DataFormat> {
@@ -122,10 +132,15 @@ export function encodeWithFormat(
   encoder?: SchemaEncoder,
 ): ValueOrProblem<Uint8Array> {
   switch (format.name) {
-    case 'schema':
-      return encoder === undefined
-        ? encodingError(text, formatNameByKind[format.kind])
-        : encodeJson(text, encoder);
+    case 'schema': {
+      if (encoder === undefined) return encodingError(text, formatNameByKind[format.kind]);
+      const encoded = encodeJson(text, encoder);
+      return format.keepsText && 'value' in encoded ? { value: Buffer.from(text) } : encoded;
+    }
+    case 'json': {
+      const { problem } = parseJson(text);
+      return problem === undefined ? { value: Buffer.from(text) } : { problem: createJsonProblem(problem) };
+    }
     case 'string':
       return encodeText(text, format.encoding);
     case 'double':
@@ -151,6 +166,16 @@ export function encodeWithFormat(
     case 'none':
       return { value: Buffer.alloc(0) };
   }
+}
+
+export function createJsonProblem(problem: SchemaProblem): KafkaFileProblem {
+  return createProblem(
+    'value-encoding',
+    'error',
+    problem,
+    'The format json needs valid JSON. {0}',
+    problem.message,
+  );
 }
 
 /** @param end the end of the text that a problem marks */
@@ -244,6 +269,8 @@ export function decodeWithFormat(bytes: Uint8Array, format: DataFormat): ValueOr
       return { value: buffer.toString('hex') };
     case 'string':
       return { value: buffer.toString(format.encoding) };
+    case 'json':
+      return { value: buffer.toString() };
     case 'double':
       return decodeFixedSize(buffer, 8, format.name, () => String(buffer.readDoubleBE()));
     case 'float':

@@ -15,6 +15,7 @@ import {
 } from './syntax.ts';
 import { parseTemplate, type TemplateFunctions } from './template.ts';
 import { normalizeLookalikes } from './typos.ts';
+import { checkCommentsInJson } from './valueProblems.ts';
 import { readHeaders } from './values.ts';
 
 /**
@@ -265,14 +266,14 @@ export function fitsOnLine(text: string): boolean {
 
 /**
  * Returns true if the text can be written as is: it does not start with a property or a comment, and no line
- * looks like a separator, another block, a conflict marker, a pragma or a property below JSON.
+ * looks like a separator, another block, a conflict marker, a pragma or a property or comment below JSON.
  */
 function isSafeValue(text: string): boolean {
   const hasPragma = /^[ \t-]*@|^[ \t]*--[ \t]*expect/im.test(normalizeLookalikes(text));
   const hasTrailingProperty =
     /^[{[]/.test(text) && isProducerProperty(text.slice(text.lastIndexOf('\n') + 1));
-  const looksLikeSyntax =
-    text.startsWith('--') || isProducerProperty(text) || hasPragma || hasTrailingProperty;
+  const hasComment = text.startsWith('--') || checkCommentsInJson(toTextSpan(text)).length > 0;
+  const looksLikeSyntax = hasComment || isProducerProperty(text) || hasPragma || hasTrailingProperty;
   const hasBoundary = /^(?:[^\S\n]*[#\uff03]{3}|<{7}|>{7})|\n(?:PRODUCER|CONSUMER)/m.test(text);
   return text !== '' && text === text.trim() && !looksLikeSyntax && !hasBoundary && !text.includes('\r');
 }

@@ -9,6 +9,8 @@ import { createProblem, type ValueOrProblem } from './syntax.ts';
 export interface SchemaFormat extends RequestedSchema {
   readonly name: 'schema';
   readonly kind: SchemaKind;
+  /** True for the format `json`. Its schema only validates the text, which is sent as it is written. */
+  readonly keepsText?: boolean;
 }
 
 /**
@@ -33,15 +35,29 @@ export function readSchemaFormat(text: string, kind: SchemaKind): ValueOrProblem
 }
 
 /**
+ * Parses the value of `key-schema:` or `value-schema:`. As in "Tools for Apache Kafka", `file(order.avsc)`
+ * and the JSON of a schema mean that the bytes contain no schema ID.
+ */
+export function readSchemaProperty(text: string, kind: SchemaKind): SchemaFormat['origin'] {
+  if (/^[{["]/.test(text)) return { type: 'inline', source: { kind, text, references: [] } };
+  const path = /^file\((.*)\)$/.exec(text)?.[1];
+  if (path === undefined) return parseSchemaOrigin(text);
+  return { type: 'file', path: path.trim().replace(/^(["'])(.*)\1$/, '$2') };
+}
+
+/**
  * Returns the values of `value-format:` and `value-schema:` for a schema. `schema` is empty if that property
  * is not needed.
  */
-export function writeSchemaFormat({ kind, origin, message }: Omit<SchemaFormat, 'name'>): {
+export function writeSchemaFormat({ kind, origin, message, keepsText }: Omit<SchemaFormat, 'name'>): {
   readonly format: string;
   readonly schema: string;
 } {
+  if (keepsText && origin.type === 'file') return { format: 'json', schema: `file(${origin.path})` };
   const args = [origin.type === 'file' && origin.path, kind === 'PROTOBUF' && message].filter(Boolean);
-  const format = formatNameByKind[kind] + (args.length === 0 ? '' : `(${args.join(', ')})`);
+  const name = keepsText ? 'json' : formatNameByKind[kind];
+  const format = name + (args.length === 0 ? '' : `(${args.join(', ')})`);
+  if (origin.type === 'inline') return { format, schema: origin.source.text };
   if (origin.type !== 'subject') return { format, schema: origin.type === 'file' ? '' : origin.path };
   return { format, schema: origin.subject === undefined ? '' : `${origin.subject} ${origin.version}` };
 }

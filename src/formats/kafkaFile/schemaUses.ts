@@ -6,7 +6,8 @@ import type { EncodeResult } from '../schema/schema.ts';
 import type { RecordSide } from '../schema/wire.ts';
 import { readFormat, type SchemaEncoder, withSchema } from './formats.ts';
 import { readProducerFields } from './producerFields.ts';
-import type { SchemaFormat } from './schemaFormat.ts';
+import type { ProducerText } from './producerText.ts';
+import { type SchemaFormat, writeSchemaFormat } from './schemaFormat.ts';
 import {
   findPragma,
   findProperty,
@@ -38,7 +39,7 @@ export interface SchemaUse {
  * blocks.
  */
 export function usesSchemas({ text }: KafkaFile): boolean {
-  return /-format[ \t]*:[ \t]*(?:avro|protobuf|json-schema)/.test(text);
+  return /-format[ \t]*:[ \t]*(?:avro|protobuf|json)/.test(text);
 }
 
 /** Returns the schemas that a block uses, even if the block has errors. A tombstone needs no value schema. */
@@ -77,6 +78,20 @@ export function parseSchemaFormat(format: string, schema = ''): SchemaFormat | u
   const baseFormat = readFormat(format, false);
   const result = 'value' in baseFormat ? withSchema(baseFormat.value, schema) : baseFormat;
   return 'value' in result && result.value.name === 'schema' ? result.value : undefined;
+}
+
+/** Returns the message with other paths for its schema files. */
+export function mapSchemaPaths(text: ProducerText, convert: (path: string) => string): ProducerText {
+  let result = text;
+  for (const side of ['key', 'value'] as const) {
+    const parsed = parseSchemaFormat(text[`${side}Format`], text[`${side}Schema`]);
+    if (parsed === undefined || !('path' in parsed.origin)) continue;
+    const path = convert(parsed.origin.path);
+    if (path === parsed.origin.path) continue;
+    const { format, schema } = writeSchemaFormat({ ...parsed, origin: { ...parsed.origin, path } });
+    result = { ...result, [`${side}Format`]: format, [`${side}Schema`]: schema || undefined };
+  }
+  return result;
 }
 
 /**

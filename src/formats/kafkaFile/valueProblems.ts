@@ -14,18 +14,22 @@ import {
   type TextSpan,
   truncateText,
 } from './syntax.ts';
+import { isJsonTemplate } from './variables/rows.ts';
 
 export function valueProblems(block: ProducerBlock): readonly KafkaFileProblem[] {
   const { value, valueLineStart } = block;
   if (value === undefined || valueLineStart === undefined) {
     return [];
   }
+  const pragmaProblems = checkPragmasInValue(value);
+  const sendsComments = findPragma(block, 'messages')?.value.text !== 'lines' && pragmaProblems.length === 0;
   return [
     ...checkIgnoredValue(block, value),
     ...checkSmartQuotes(value),
     ...checkMalformedSeparators(value),
     ...checkBlocksInValue(value),
-    ...checkPragmasInValue(value),
+    ...pragmaProblems,
+    ...(sendsComments ? checkCommentsInJson(value) : []),
     ...checkTrailingProperties(value, valueLineStart),
   ];
 }
@@ -95,6 +99,24 @@ function checkPragmasInValue({ text, start }: TextSpan): readonly KafkaFileProbl
         matched,
       ),
     );
+}
+
+const commentLine = /^[ \t]*--.*/gm;
+
+/**
+ * Reports the `--` lines in or below a value that is JSON without them. In other texts, such as SQL, these
+ * lines can be intended.
+ */
+export function checkCommentsInJson({ text, start }: TextSpan): readonly KafkaFileProblem[] {
+  // A template can yield any text, and `strayLines.ts` reports a comment above the value.
+  if (!text.includes('--') || /^(?:\{\{|--)/.test(text)) return [];
+  const comments = [...text.matchAll(commentLine)];
+  if (comments.length === 0 || !isJsonTemplate(text.replace(commentLine, ''))) return [];
+  const template = 'The message includes "{0}". Move it above the value, or end the message with a ### line.';
+  return comments.map(({ index, 0: line }) => {
+    const span = { start: start + index, end: start + index + line.length };
+    return createProblem('comment-misplaced', 'warning', span, template, truncateText(line.trim()));
+  });
 }
 
 /** Only this many characters at the end are searched, which keeps multi-megabyte values fast. */

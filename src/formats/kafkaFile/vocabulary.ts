@@ -33,6 +33,7 @@ export const formatValues: readonly TermValue[] = [
   { text: 'long', description: '8-byte integer, big-endian.' },
   { text: 'short', description: '2-byte integer, big-endian.' },
   { text: 'uuid', description: '16-byte UUID. For a UUID that is stored as text, use string.' },
+  { text: 'json', description: 'JSON text, which is validated and sent as it is written.' },
   { text: 'msgpack', description: 'MessagePack, written as JSON.' },
   { text: 'avro', description: 'Avro, written as JSON.' },
   { text: 'protobuf', description: 'Protobuf, written as JSON.' },
@@ -149,13 +150,13 @@ export const propertyTerms: readonly LanguageTerm[] = [
     name: 'key-schema',
     locations: inBlocks,
     example: 'key-schema: order-key 3',
-    description: 'The schema of the key: a file, or a subject with an optional version.',
+    description: 'The schema of the key: a file, a subject with an optional version, or inline JSON.',
   },
   {
     name: 'value-schema',
     locations: inBlocks,
     example: 'value-schema: order.avsc',
-    description: 'The schema of the value: a file, or a subject with an optional version.',
+    description: 'The schema of the value: a file, a subject with an optional version, or inline JSON.',
   },
   {
     name: 'every',

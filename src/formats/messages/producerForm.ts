@@ -73,7 +73,8 @@ interface Field {
 const emptyField: Field = { text: '', format: '' };
 
 function toDecodedField(bytes: Uint8Array, decoded: DecodedPayload | undefined): Field | undefined {
-  return toFormattedField(bytes, decodedText(decoded), decoded?.format === undefined ? [] : [decoded.format]);
+  if (decoded?.format === undefined || decoded.format === 'json') return undefined;
+  return toFormattedField(bytes, decodedText(decoded), [decoded.format]);
 }
 
 /** Returns the text with the first format that encodes it to the same bytes. */

@@ -2,7 +2,7 @@
  * How the user specifies a schema: as a file, or as a subject and version. `.kafka` files, the Publish form
  * and the command line use the same syntax.
  */
-import type { SchemaKind } from './schema.ts';
+import type { SchemaKind, SchemaSource } from './schema.ts';
 
 export type SchemaOrigin =
   /** A local file. No registry is used, and the bytes contain no schema ID. */
@@ -15,10 +15,16 @@ export type SchemaOrigin =
   /** A registry subject. Defaults to the topic's subject. */
   | { readonly type: 'subject'; readonly subject: string | undefined; readonly version: number | 'latest' };
 
+/** A schema whose text is in a `.kafka` file. The bytes contain no schema ID. */
+export interface InlineSchema {
+  readonly type: 'inline';
+  readonly source: SchemaSource;
+}
+
 export interface RequestedSchema {
   /** Undefined accepts any schema type. */
   readonly kind: SchemaKind | undefined;
-  readonly origin: SchemaOrigin;
+  readonly origin: SchemaOrigin | InlineSchema;
   /** The full name of a Protobuf message. */
   readonly message: string | undefined;
 }

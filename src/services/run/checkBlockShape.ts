@@ -2,6 +2,7 @@
  * Compares the message of a PRODUCER block with the recent messages and the types of its topic, without
  * sending it.
  */
+import { isCredentialHeader } from '../../base/settings/credentialNames.ts';
 import type { EncoderRequest, LoadedEncoder } from '../../client/schemas/encoder.ts';
 import { planProducer } from '../../formats/kafkaFile/plan.ts';
 import { readProducerFields } from '../../formats/kafkaFile/producerFields.ts';
@@ -10,6 +11,7 @@ import { renderMessage } from '../../formats/kafkaFile/variables/renderMessage.t
 import type { VariableScope } from '../../formats/kafkaFile/variables/scope.ts';
 import { checkMessage } from '../../formats/messages/shape/checkMessage.ts';
 import {
+  missingHeaderTemplate,
   type ShapeWarning,
   selectTemplate,
   withoutGeneratedKey,
@@ -55,9 +57,15 @@ export async function checkBlockShape(
   if ('problem' in rendered) return [];
   return checkMessage(rendered.value.record, shape, payloads).map((warning) => ({
     ...withoutGeneratedKey(warning, block.value?.text ?? ''),
+    ...(addsCredential(warning) && { fix: undefined }),
     template: selectTemplate(warning, 'block'),
     span: findSpan(block, warning),
   }));
+}
+
+/** The fix for a missing header would copy its value from a recent message into the file. */
+function addsCredential({ template, values: [, name = ''] }: ShapeWarning): boolean {
+  return template === missingHeaderTemplate && isCredentialHeader(name);
 }
 
 /** A missing key or header is reported at the topic, and a value at its first line. */

@@ -78,7 +78,7 @@ function formatKeyOrValue(
 }
 
 function formatBytes(bytes: Uint8Array, format: DataFormat, l10n: Localizer): string {
-  const isLong = format.name === 'string' && bytes.length > maxTextBytes;
+  const isLong = (format.name === 'string' || format.name === 'json') && bytes.length > maxTextBytes;
   const result = decodeWithFormat(isLong ? bytes.subarray(0, maxTextBytes) : bytes, format);
   if ('problem' in result) {
     return localizeProblem(result.problem, l10n);

@@ -16,8 +16,6 @@ export interface RunContext extends PublishContext {
   approveSideEffect?(effect: SideEffect): Promise<boolean>;
   /** If set, a block does not commit past a group's waiting messages. Its error ends with this advice. */
   readonly waitingAdvice?: string | undefined;
-  /** The groups that had no offsets before the run. The files of one command share this set. */
-  readonly newGroups?: Set<string>;
   /** Called after an expectation with `-- @group:` has committed offsets. */
   readonly onCommit?: ((groupId: string, offsets: readonly PartitionOffset[]) => void) | undefined;
 }

@@ -41,7 +41,6 @@ interface RunState {
   readonly file: KafkaFile;
   readonly context: RunContext;
   readonly faults: RunFaults | undefined;
-  readonly newGroups: Set<string>;
   /**
    * The end offsets of the topics, fetched before the first action. By default, expectations start reading
    * there.
@@ -83,7 +82,6 @@ export async function runFile(
     topicNames: new Set(),
     textVariables: findUndefinedVariables(file, context.variables),
     faults: brokers && new RunFaults(brokers, service),
-    newGroups: context.newGroups ?? new Set(),
   };
   let hasErrored = false;
   try {
@@ -153,9 +151,9 @@ async function performAction(action: RunAction, run: RunState): Promise<ActionOu
 async function consume(
   block: ConsumerBlock,
   scope: VariableScope,
-  { file, context, startOffsets = [], newGroups }: RunState,
+  { file, context, startOffsets = [] }: RunState,
 ): Promise<ActionOutcome> {
-  const outcome = await checkExpectation(block, scope, startOffsets, newGroups, context);
+  const outcome = await checkExpectation(block, scope, startOffsets, context);
   return await explainFailure(outcome, file, context);
 }
 

@@ -11,7 +11,6 @@ import { quoteArgument } from '../../base/process/quoteArgument.ts';
 import type { PayloadEncoders } from '../../client/produce/encoding/payloadEncoders.ts';
 import { type EncodedTopic, loadTopicEncoders } from '../../client/produce/encoding/topicEncoders.ts';
 import { type EncoderContext, loadEncoder } from '../../client/schemas/encoder.ts';
-import { readFormat } from '../../formats/kafkaFile/formats.ts';
 import { emptyText, type ProducerText, planProducerText } from '../../formats/kafkaFile/producerText.ts';
 import { schemaExampleText } from '../../formats/kafkaFile/schemaExample.ts';
 import { writeSchemaFormat } from '../../formats/kafkaFile/schemaFormat.ts';
@@ -123,11 +122,11 @@ function stateSchema(
   folder: string,
   pathBase: string,
 ): readonly string[] {
-  if (text[`${side}Format`] === 'string') return [`"${side}-format":"string"`];
   const stated = parseSchemaFormat(text[`${side}Format`], text[`${side}Schema`]);
-  if (stated === undefined) return [];
+  if (stated === undefined)
+    return ['string', 'json'].includes(text[`${side}Format`]) ? [`"${side}-format":"string"`] : [];
   let { origin } = stated;
-  if (origin.type !== 'subject')
+  if ('path' in origin)
     origin = { ...origin, path: relative(pathBase, resolve(folder, origin.path)).replaceAll(sep, '/') };
   const { format, schema } = writeSchemaFormat({ ...stated, origin });
   const members = [`"${side}-format":${toJsonString(format)}`];
@@ -135,8 +134,7 @@ function stateSchema(
 }
 
 function usesSchema(text: ProducerText, side: RecordSide): boolean {
-  const format = readFormat(text[`${side}Format`], false);
-  return 'value' in format && format.value.name === 'schema';
+  return parseSchemaFormat(text[`${side}Format`], text[`${side}Schema`]) !== undefined;
 }
 
 /** The schemas only limit the counters, so a sample does not depend on them. */
@@ -213,7 +211,8 @@ async function draftFromDeclarations(
 
 function toJson(bytes: Uint8Array, text: ProducerText, side: RecordSide): string {
   const hasSchema = usesSchema(text, side);
-  if (!hasSchema && !['', 'string', 'empty'].includes(text[`${side}Format`])) return base64Json(bytes);
+  if (!hasSchema && !['', 'string', 'json', 'empty'].includes(text[`${side}Format`]))
+    return base64Json(bytes);
   const { node } = parseJson(decodeUtf8(bytes));
   // The bytes of a key select the partition, so its whitespace must stay.
   const isDocument = side === 'value' && (node?.type === 'object' || node?.type === 'array');

@@ -84,6 +84,66 @@ describe('run', () => {
     assert.equal(code, 0, stdout);
   });
 
+  it('runs a test with its own group again, until another client commits to that group', async () => {
+    const client = openClient(clean);
+    const [topic, group] = [await createTestTopic(clean, client, 1), unique('test')];
+    const file = write(
+      'a.kafka',
+      `PRODUCER\ntopic: ${topic}\n-- @messages: lines\nfirst\nsecond`,
+      `CONSUMER\ntopic: ${topic}\n-- @group: ${group}\n-- @within: 30s\n-- @expect: value == "first"`,
+    );
+    for (const attempt of [1, 2, 3]) assert.equal((await run(['run', file])).code, 0, `run ${attempt}`);
+    await client.admin.alterGroupOffsets(group, [{ topic, partition: 0, offset: 5 }]);
+    assert.equal((await run(['run', file, '--yes'])).code, 0);
+    assert.match((await run(['run', file])).stdout, /has waiting messages/, 'consent applies to one run');
+  });
+
+  it('writes and reads JSON, Avro and Protobuf with inline schemas and file(…)', async () => {
+    const avro = '{"type":"record","name":"Berth","fields":[{"name":"depth","type":"int"}]}';
+    const jsonSchema = '{"properties":{"depth":{"maximum":10}}}';
+    const fields = 'int32 depth = 1; google.protobuf.Int32Value cranes = 2;';
+    write('berth.avsc', avro);
+    write('berth.json', jsonSchema);
+    write(
+      'berth.proto',
+      `syntax = "proto3"; package port; import "google/protobuf/wrappers.proto"; message Ship {} message Berth { ${fields} }`,
+    );
+    const value = '{ "depth": 5 }';
+    const text = Buffer.from(value).toString('hex');
+    const forms = [
+      ['json', value, text],
+      [`json\nvalue-schema: ${jsonSchema}`, value, text],
+      ['json\nvalue-schema: file(berth.json)', value, text],
+      [`avro\nvalue-schema: ${avro}`, value, '0a'],
+      ['avro\nvalue-schema: file(./berth.avsc)', value, '0a'],
+      [
+        'protobuf(port.Berth)\nvalue-schema: file(berth.proto)',
+        '{"depth":5,"cranes":{"value":2}}',
+        '080512020802',
+      ],
+    ];
+    const blocks = forms.flatMap(([format, json, hex], index) => {
+      const consumer = `CONSUMER\ntopic: berths-${index}\n-- @within: 30s\nvalue-format:`;
+      return [
+        `PRODUCER\ntopic: berths-${index}\nvalue-format: ${format}\n${json}`,
+        `${consumer} string(hex)\n-- @expect: value == "${hex}"`,
+        `${consumer} ${format}\n-- @expect: value.depth == 5`,
+      ];
+    });
+    const tooDeep = `PRODUCER\ntopic: deep\nvalue-format: json\nvalue-schema: ${jsonSchema}\n{"depth": 11}`;
+    const { stdout } = await runStandalone(write('a.kafka', ...blocks, tooDeep), '--brokers', '1');
+    assert.match(stdout, /does not match its schema.*12 passed, 1 errored/s);
+  });
+
+  it('applies the memory and disk limits to its own cluster', async () => {
+    const large = `PRODUCER\ntopic: large\n-- @messages: rows.csv\n{{row.n}}${'x'.repeat(900_000)}`;
+    write('rows.csv', `n\n${'a\n'.repeat(30)}`);
+    const limits = ['--brokers', '1', '--memory-limit', '16', '--disk-limit', '0'];
+    const { code, stdout } = await runStandalone(write('a.kafka', large), ...limits);
+    assert.equal(code, 3, stdout);
+    assert.match(stdout, /limit/);
+  });
+
   it('does not read the date in a variable as an offset', async () => {
     const block = `CONSUMER\ntopic: ${unique('any')}\nfrom: {{since}}\n-- @expect-none`;
     const { code, stdout } = await run(['run', write('a.kafka', block), '--var', 'since=2026-03-01']);

@@ -14,6 +14,7 @@ import { PublishPipeline } from '../../../src/client/produce/publishPipeline.ts'
 import { partitionForKey } from '../../../src/client/produce/send/partitioner.ts';
 import { createSendSettings, type SendChoices } from '../../../src/client/produce/send/sendSettings.ts';
 import { noChoices } from '../../../src/client/schemas/topicChoices.ts';
+import { plainText } from '../../../src/formats/kafkaFile/formats.ts';
 import { parseKafkaFile } from '../../../src/formats/kafkaFile/parse.ts';
 import { errorCodes } from '../../../src/formats/protocol/errors.ts';
 import { runFile } from '../../../src/services/run/runFile.ts';
@@ -95,6 +96,37 @@ describe('a tombstone', () => {
     }
     for (let index = 190; index < 200; index++)
       assert.equal(await publish(client, 'seats', { key: Buffer.from(`seat-${index}`) }), index % partitions);
+  });
+
+  it('is rejected if its key is text and the keys of the topic are longs', async () => {
+    const { client } = await startEddy();
+    const toLong = (id: number) => Buffer.from(id.toString(16).padStart(16, '0'), 'hex');
+    await fillTopic(
+      client,
+      'users',
+      [1, 2, 3, 4, 5, 6].map((id) => ({ key: toLong(id), value: '{}' })),
+      compacted,
+    );
+    const runTombstone = async (line: string) =>
+      (await run(client, folder.root, `PRODUCER\ntopic: users\nkey: 3\n${line}\n-- @tombstone`))[0]?.text ??
+      '';
+    assert.match(await runTombstone(''), /would miss its key.*"key-format: long"/);
+    for (const line of ['key-format: long', '-- @allow-mismatch'])
+      assert.match(await runTombstone(line), /published/);
+    const target = { service: client, topic: 'users', l10n, registry: undefined, choices: noChoices };
+    const options = { ...target, keepsPartition: false, isDryRun: true, produceOptions: {}, onWarning() {} };
+    const updates = Array.from({ length: 2_000 }, (_, line) => ({
+      line,
+      key: toLong(1),
+      value: Buffer.from('{}'),
+    }));
+    const source = () => [updates, [{ line: 2_000, key: Buffer.from('3'), value: null }]];
+    await assert.rejects(new PublishPipeline(options).validate(source), {
+      line: 2_000,
+      message: /format long/,
+    });
+    const encoders = new Map([['key', { format: plainText, isExplicit: true }]] as const);
+    assert.equal(await new PublishPipeline({ ...options, encoders }).validate(source), 2_001);
   });
 
   it('is rejected if its key is stored in two partitions', async () => {

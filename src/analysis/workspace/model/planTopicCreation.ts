@@ -4,6 +4,12 @@ import { shortenPath } from '../../../base/files/projectPaths.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { DeclaredTopic } from './declaredTopic.ts';
 
+/** The topics that the project's applications create themselves. */
+export interface TopicDeclarations {
+  readonly declaredTopics: readonly DeclaredTopic[];
+  readonly connectStorageTopics?: readonly string[];
+}
+
 /** A field is absent if the code does not set it. */
 interface TopicValues {
   partitions?: number;
@@ -14,7 +20,7 @@ interface TopicValues {
 /** Returns the declared values, or the reason why the creation is left to the application. */
 export function planTopicCreation(
   name: string,
-  declaredTopics: readonly DeclaredTopic[],
+  { declaredTopics, connectStorageTopics = [] }: TopicDeclarations,
   brokerCount: number,
   l10n: Localizer,
 ): Readonly<TopicValues> | { readonly reason: string } {
@@ -23,6 +29,11 @@ export function planTopicCreation(
   const named = declaredTopics.filter((topic) => topic.name === name);
   const [first] = named;
   if (first === undefined) {
+    // With default values, a schema history would be split across partitions, and deleted after a week.
+    if (connectStorageTopics.includes(name))
+      return {
+        reason: l10n.t('Kafka Connect and Debezium create their own topics with the configs that they need.'),
+      };
     const unnamed = declaredTopics.find((topic) => topic.possibleNames?.includes(name));
     return unnamed
       ? { reason: l10n.t('{0} creates topics whose names Eddy cannot read.', locate(unnamed)) }

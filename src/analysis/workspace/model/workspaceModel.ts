@@ -18,6 +18,8 @@ export interface WorkspaceModel extends AssignmentModel {
   readonly references: readonly TopicReference[];
   readonly services: readonly WorkspaceService[];
   readonly declaredTopics: readonly (DeclaredTopic & ServiceFile)[];
+  /** The topics in which Kafka Connect and Debezium store their state. */
+  readonly connectStorageTopics: readonly string[];
   /** The other fields already omit the denied items. */
   readonly denials: readonly WorkspaceDenial[];
   /** The files whose facts may be missing. See `describeScanGap`. */
@@ -58,12 +60,14 @@ export interface FolderFacts {
   readonly folderServices?: readonly (readonly [folder: string, service: string])[];
   readonly services?: readonly Service[];
   readonly declaredTopics?: readonly DeclaredTopic[];
+  readonly origins?: { readonly connectStorageTopics?: readonly string[] };
 }
 
 export const emptyModel: WorkspaceModel = {
   references: [],
   services: [],
   declaredTopics: [],
+  connectStorageTopics: [],
   denials: [],
   unanalyzedPaths: [],
   assignments: [],
@@ -82,6 +86,7 @@ export function buildWorkspaceModel(scans: readonly FolderFacts[]): WorkspaceMod
       models.flatMap(({ services }) => services),
     ),
     denials: models.flatMap(({ denials }) => denials),
+    connectStorageTopics: scans.flatMap(({ origins }) => origins?.connectStorageTopics ?? []),
     unanalyzedPaths: scans.flatMap(({ skipped = [] }) => listUnanalyzedPaths(skipped)),
     references: mergeScans(
       models.map(({ references }) => references),
@@ -108,7 +113,7 @@ export function toAbsolutePath(root: string, path: string): string {
 function buildFolderModel(
   scan: FolderFacts,
   names: ReadonlyMap<string, string>,
-): Omit<WorkspaceModel, 'assignments' | 'assignmentProblems' | 'unanalyzedPaths'> {
+): Omit<WorkspaceModel, 'assignments' | 'assignmentProblems' | 'connectStorageTopics' | 'unanalyzedPaths'> {
   const { root, files, uses, services = [], declaredTopics = [] } = scan;
   const projects = new Set(scan.projects);
   const owners = new Map(scan.folderServices);

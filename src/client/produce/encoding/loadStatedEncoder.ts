@@ -33,7 +33,7 @@ export async function loadStatedEncoder(
     return toRejectingEncoder({ code: 'unusableSchema', text, remedies: [] });
   }
   let { origin } = requested;
-  if (omitsId && origin.type !== 'subject') origin = { type: 'file', path: origin.path };
+  if (omitsId && origin.type === 'registeredFile') origin = { type: 'file', path: origin.path };
   // Without a registry, only the file in `.eddy/schemas.json` can take the place of a subject.
   const registry = omitsId && origin.type === 'subject' ? undefined : target.registry;
   const loaded = await loadEncoder({ ...requested, origin, topic, side }, { ...target, registry });

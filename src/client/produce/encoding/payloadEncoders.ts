@@ -204,7 +204,7 @@ function listInterpretations(
   wasDecoded: boolean,
   { format }: PayloadEncoder,
 ): readonly [string, string?] {
-  if (format.name !== 'schema' && format.name !== 'msgpack') return [unquote(json)];
+  if (!['schema', 'json', 'msgpack'].includes(format.name)) return [unquote(json)];
   if (wasDecoded || !json.startsWith('"')) return [json];
   const content = unquote(json);
   return /^\s*[{[]/.test(content) ? [content, json] : [json, content];

@@ -111,8 +111,9 @@ export class TopicEncoders {
   async #choose(side: RecordSide): Promise<PayloadEncoder | undefined> {
     const { choices, topic, l10n } = this.#target;
     const { file, subject, frame, format: formatText } = findTopicChoice(choices, topic, side) ?? {};
-    // A format that is only for reading has a problem here.
-    const parsed = formatText === undefined ? undefined : readFormat(formatText, false);
+    // A format that is only for reading has a problem here. `json` also reads a topic that has a schema.
+    const parsed =
+      formatText === undefined || formatText === 'json' ? undefined : readFormat(formatText, false);
     const format = parsed !== undefined && 'value' in parsed ? parsed.value : undefined;
     if (format !== undefined && format.name !== 'schema') return { format, isExplicit: false };
     if ((format ?? file ?? subject) === undefined)

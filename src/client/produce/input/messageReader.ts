@@ -39,6 +39,7 @@ import { convertLoneCrBytes, InputText } from './inputText.ts';
 import { InputWarner } from './inputWarner.ts';
 import { ambiguousValueError, isBinary, linesRemedy } from './isOneValue.ts';
 import { LineCursor } from './lineBlocks.ts';
+import { OffsetOrder } from './offsetOrder.ts';
 import { readTable } from './readTable.ts';
 import { ValueChecker } from './valueChecker.ts';
 
@@ -81,17 +82,22 @@ export async function* readMessageBatches(
   options: MessageReaderOptions,
 ): AsyncGenerator<readonly LineMessage[]> {
   const reader = new MessageReader(chunks, options);
+  // A stream is sent while it is read, so its order is known too late.
+  const order = options.fileName === undefined ? undefined : new OffsetOrder();
   let batch: LineMessage[] = [];
   try {
     for await (const messages of reader.read()) {
-      for (const message of messages) {
-        if (batch.push(message instanceof Promise ? await message : message) < maxBatchMessages) continue;
+      for (const pending of messages) {
+        const message = pending instanceof Promise ? await pending : pending;
+        order?.add(message);
+        if (batch.push(message) < maxBatchMessages) continue;
         yield batch;
         batch = [];
       }
       yield batch;
       batch = [];
     }
+    order?.check();
   } catch (error) {
     if (error instanceof LineError) yield batch;
     const mayBeText = error instanceof FileSyntaxError && error.code === 'invalidSyntax';

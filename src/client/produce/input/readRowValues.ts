@@ -2,14 +2,15 @@
 import type { Localizer } from '../../../base/localizer.ts';
 import { truncateText } from '../../../formats/kafkaFile/syntax.ts';
 import type { CellDoubt } from '../../../formats/messages/csv/columnDoubts.ts';
-import { printCsvObjects } from '../../../formats/messages/csv/csvObjects.ts';
 import {
   chooseRowType,
   createTypedCellReader,
+  findFieldPath,
   type RowType,
   selectCommaColumns,
   type TypedTable,
 } from '../../../formats/messages/csv/csvTypes.ts';
+import { printCsvObjects } from '../../../formats/messages/csv/printCsvObjects.ts';
 import type { JsonItem } from '../../../formats/messages/json/jsonDocument.ts';
 import { formatFields } from './inputWarner.ts';
 
@@ -50,22 +51,35 @@ export function* readRowValues(
     },
     (column, doubt) => doubts.set(column, doubt),
   );
-  const { line } = table.header;
-  onWarning(
-    rowType === undefined
-      ? l10n.t(
-          'Each row is sent as a JSON object, with the names in line {0}. The types are inferred from the cells.',
-          line,
-        )
-      : l10n.t(
-          'Each row is sent as a JSON object, with the names in line {0} and the types of {1}.',
-          line,
-          rowType.name,
-        ),
-  );
+  onWarning(describeTypes(table, rowType, l10n));
   for (const text of describeCommaColumns(table, rowType, l10n)) onWarning(text);
   for (const text of describeDoubts(doubts, l10n)) onWarning(text);
-  yield* printCsvObjects(table, readCell);
+  yield* printCsvObjects(table, rowType, readCell);
+}
+
+function describeTypes(
+  { header: { line }, names }: TypedTable,
+  rowType: RowType | undefined,
+  l10n: Localizer,
+): string {
+  if (rowType === undefined)
+    return l10n.t(
+      'Each row is sent as a JSON object, with the names in line {0}. The types are inferred from the cells.',
+      line,
+    );
+  const flatNames = names.filter((name) => name.includes('.') && findFieldPath(rowType, name) === undefined);
+  if (flatNames.length === 0)
+    return l10n.t(
+      'Each row is sent as a JSON object, with the names in line {0} and the types of {1}.',
+      line,
+      rowType.name,
+    );
+  return l10n.t(
+    'Each row is sent as a JSON object, with the names in line {0}. These columns are not nested, because {1} has no such paths: {2}.',
+    line,
+    rowType.name,
+    formatFields(flatNames),
+  );
 }
 
 function* describeCommaColumns(

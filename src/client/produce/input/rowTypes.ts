@@ -1,5 +1,5 @@
 /** Finds the types of CSV columns: the topic's schema, or else the message types in the code. */
-import type { RowType } from '../../../formats/messages/csv/csvTypes.ts';
+import type { RowField, RowType } from '../../../formats/messages/csv/csvTypes.ts';
 import type {
   DeclaredPayload,
   PayloadSchema,
@@ -26,8 +26,10 @@ export function createRowTypeFinder(
   return () => (found ??= find());
 }
 
-export function toRowType(schema: TopicEncoder): RowType {
-  return { name: schema.name ?? schemaKindNames[schema.kind], fields: schema.fieldsAt([]) };
+export function toRowType(schema: Pick<TopicEncoder, 'kind' | 'name' | 'fieldsAt'>): RowType {
+  const listFields = (path: readonly string[]): readonly RowField[] =>
+    schema.fieldsAt(path).map((field) => ({ ...field, listFields: () => listFields([...path, field.name]) }));
+  return { name: schema.name ?? schemaKindNames[schema.kind], fields: listFields([]) };
 }
 
 export function toCodeRowType({
@@ -35,18 +37,30 @@ export function toCodeRowType({
   value,
   declared,
 }: Pick<DeclaredPayload, 'typeName' | 'value' | 'declared'>): RowType {
-  const declaredFields = (declared?.value ?? value)?.properties;
-  return {
-    name: typeName,
-    fields: Object.entries(value?.properties ?? {}).flatMap(([field, type]) =>
-      [field, ...(type['x-aliases'] ?? [])].map((name) => ({
-        name,
-        type: formatPayloadType(type),
-        codeType: declaredFields?.[field] ?? {},
-        symbols: type.enum?.filter((symbol) => typeof symbol === 'string') ?? [],
-      })),
-    ),
-  };
+  return { name: typeName, fields: listCodeFields(value, declared?.value ?? value) };
+}
+
+/** @param declared the part of `value` that is not only inferred from a use */
+function listCodeFields(
+  value: PayloadSchema | undefined,
+  declared: PayloadSchema | undefined,
+): readonly RowField[] {
+  const declaredFields = findProperties(declared);
+  return Object.entries(findProperties(value) ?? {}).flatMap(([field, type]) =>
+    [field, ...(type['x-aliases'] ?? [])].map((name) => ({
+      name,
+      type: formatPayloadType(type),
+      codeType: declaredFields?.[field] ?? {},
+      symbols: type.enum?.filter((symbol) => typeof symbol === 'string') ?? [],
+      listFields: () => listCodeFields(type, declaredFields?.[field]),
+    })),
+  );
+}
+
+/** An object that can be null is one branch of `anyOf`. */
+function findProperties(type: PayloadSchema | undefined): PayloadSchema['properties'] {
+  const branches = type?.anyOf?.filter((branch) => branch.type !== 'null');
+  return branches?.length === 1 ? branches[0]?.properties : type?.properties;
 }
 
 function formatPayloadType({ type, format, anyOf = [] }: PayloadSchema): string {

@@ -9,7 +9,7 @@ import { TopicComparison } from './topicComparison.ts';
 
 type BatchCheck = (batch: readonly LineMessage[]) => void;
 
-/** Later messages are not compared, so that a large file is sent at full speed. */
+/** Of the later messages, only tombstones are compared, so that a large file is sent at full speed. */
 const maxComparedMessages = 1_000;
 
 /** Returns the stages in the order in which they run. */
@@ -25,7 +25,8 @@ function createShapeStage(context: StageContext): PublishStage {
   const { comparison = new TopicComparison(context, context.produceOptions.evidence), onWarning } = context;
   let remaining = maxComparedMessages;
   return async (batch) => {
-    if (remaining > 0) await comparison.check(batch.slice(0, remaining), onWarning);
+    const compared = batch.filter(({ value }, index) => index < remaining || value === null);
+    if (compared.length > 0) await comparison.check(compared, onWarning);
     remaining -= batch.length;
     return batch;
   };

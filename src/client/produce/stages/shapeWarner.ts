@@ -2,6 +2,8 @@
 
 import type { Localizer } from '../../../base/localizer.ts';
 import { escapeUnprintable } from '../../../base/text/textWidth.ts';
+import { isReadableText } from '../../../formats/messages/bytes.ts';
+import { LineError } from '../../../formats/messages/lineError.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import {
   compareShape,
@@ -46,10 +48,14 @@ interface MessageWarning {
   readonly remedies: readonly Remedy[];
 }
 
-/** Returns the localized warnings about a message. */
+/**
+ * Returns the localized warnings about a message.
+ * @throws {LineError} for a tombstone whose key is text, if the topic's keys are binary
+ */
 export type ShapeWarner = (message: LineMessage) => readonly MessageWarning[];
 
 const allowMismatch: Remedy = { option: 'allow-mismatch', goal: 'If this is intended, {0}.' };
+const sendTextKey: Remedy = { ...allowMismatch, option: 'key-format', value: 'string' };
 
 export async function createShapeWarner(
   target: ComparedTopic,
@@ -62,14 +68,24 @@ export async function createShapeWarner(
   const shape = await loadTopicShape(service, topic, decoder, { readSample });
   const checkShape: ShapeWarner = (message) => {
     if (shape === undefined) return [];
-    return compareShape(message, shape).map((warning) => ({
-      text: l10n.t(selectTemplate(warning, place), ...warning.values),
-      remedies: [...listFixes(warning, message, shape), allowMismatch],
-    }));
+    return compareShape(message, shape).map((warning) => {
+      const text = l10n.t(selectTemplate(warning, place), ...warning.values);
+      const remedies = [...listFixes(warning, message, shape), allowMismatch];
+      if (!missesBinaryKey(message, shape) || target.encoders?.get('key')?.isExplicit)
+        return { text, remedies };
+      if (place === 'message') remedies.push(sendTextKey);
+      const error = new LineError(message.line, 'This tombstone would miss its key. {0}', text);
+      throw error.withRemedies('missingEncoder', ...remedies);
+    });
   };
   if (shape !== undefined && shape.sampleSize >= minSampleSize) return checkShape;
   const checkSubjects = await createSubjectWarner(target, teamChoices);
   return (message) => [...checkSubjects(message), ...checkShape(message)];
+}
+
+function missesBinaryKey({ key, value }: LineMessage, { encodings }: TopicShape): boolean {
+  const hasBinaryKeys = /^(?:binary|format:(?!string))/.test(encodings.key ?? '');
+  return value === null && hasBinaryKeys && key !== undefined && isReadableText(key);
 }
 
 /** Reports a key or a value that has a subject but no schema ID. */

@@ -4,6 +4,7 @@
 
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import type { Completeness } from '../../../base/kafka/completeness.ts';
+import { isCredentialHeader } from '../../../base/settings/credentialNames.ts';
 import { assessLists } from '../../../client/assessLists.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { ProgressReader } from '../../../client/diagnosis/progressReader.ts';
@@ -104,7 +105,7 @@ function formatUsage(
 const maxMessages = 20;
 const maxValueBytes = 20_000;
 
-/** Returns the latest messages of a topic, newest first. */
+/** Returns the latest messages of a topic, newest first. Credentials are empty, so they are not suggested. */
 export async function readLatestMessages(
   service: ClusterService,
   topic: string,
@@ -114,7 +115,10 @@ export async function readLatestMessages(
   return (await decoder.decode(records.slice(0, maxMessages))).map(({ key, value, headers, decoded }) => ({
     key: decoded?.key?.json ?? decodePrefix(key),
     value: decoded?.value?.json ?? decodePrefix(value),
-    headers: headers.map((header) => [header.key, decodePrefix(header.value)]),
+    headers: headers.map((header) => [
+      header.key,
+      isCredentialHeader(header.key) ? '' : decodePrefix(header.value),
+    ]),
   }));
 }
 

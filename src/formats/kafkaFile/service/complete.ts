@@ -115,7 +115,7 @@ function termSuggestion(
 const dynamicValueNames = new Set(['topic', 'key-schema', 'value-schema', 'cluster', 'group', 'expect']);
 
 function completeSetting(context: CursorContext, data: ServiceData): readonly CompletionSuggestion[] {
-  const { owner, part, block } = context;
+  const { owner, part } = context;
   switch (owner) {
     case 'topic':
       return completeTopics(context, data);
@@ -127,12 +127,8 @@ function completeSetting(context: CursorContext, data: ServiceData): readonly Co
     case 'value-format':
       return completeFormatArgument(context, data) ?? completeChoices(context);
     case 'key-schema':
-    case 'value-schema': {
-      const format =
-        block && findProperty(block, owner.replace('schema', 'format'))?.value.text.split('(')[0];
-      const extension = schemaExtensions.get(format) ?? /\.(avsc|proto)$/i;
-      return [...completeFiles(data, extension, part), ...toSuggestions(data.subjects, 'name', part)];
-    }
+    case 'value-schema':
+      return completeSchema(context, data);
     case '@cluster':
       return toSuggestions(data.clusters, 'name', part);
     case '@group':
@@ -162,6 +158,21 @@ const schemaExtensions = new Map<string | undefined, RegExp>([
   ['protobuf', /\.proto$/i],
   ['json-schema', /\.json$/i],
 ]);
+
+/** The format `json` accepts a file only as `file(…)`. The other formats get that form once it is typed. */
+function completeSchema(
+  { owner = '', part, block }: CursorContext,
+  data: ServiceData,
+): readonly CompletionSuggestion[] {
+  const format = block && findProperty(block, owner.replace('schema', 'format'))?.value.text.split('(')[0];
+  const extension = schemaExtensions.get(format === 'json' ? 'json-schema' : format) ?? /\.(avsc|proto)$/i;
+  const files = completeFiles(data, extension, part);
+  if (format !== 'json' && !part.text.startsWith('file('))
+    return [...files, ...toSuggestions(data.subjects, 'name', part)];
+  // The editor filters by the typed text, which must therefore match the start of the path.
+  const prefix = part.text.startsWith('file(./') ? './' : '';
+  return files.map((file) => ({ ...file, label: `file(${prefix}${file.label})` }));
+}
 
 /** Completes the argument of a format. Returns undefined if the cursor is before the parenthesis. */
 function completeFormatArgument(

@@ -2,6 +2,7 @@
  * Supports `-- @messages:`, which makes a block publish one message for each line or array item of its value,
  * or for each row of a file.
  */
+import { tryParseJson } from '../../../base/json/tryParseJson.ts';
 import { parseJson } from '../../schema/exactJson.ts';
 import {
   createProblem,
@@ -80,6 +81,11 @@ export function splitValue(value: string, kind: 'lines' | 'array'): ValueOrProbl
             jsonError.message,
           ),
   };
+}
+
+/** Returns true if the text is JSON, provided that each template call yields a valid part. */
+export function isJsonTemplate(text: string): boolean {
+  return tryParseJson(maskCallsWithDigits(text)) !== undefined;
 }
 
 /**

@@ -1,6 +1,5 @@
 /** Converts CSV rows to JSON objects, for `-- @messages:` and for files without a `value` column. */
-import { type JsonNode, objectNode, printJson, stringNode } from '../../schema/exactJson.ts';
-import type { JsonItem } from '../json/jsonDocument.ts';
+import { type JsonNode, objectNode, stringNode } from '../../schema/exactJson.ts';
 import { FileSyntaxError, LineError } from '../lineError.ts';
 import type { LargeText } from '../textWindow.ts';
 import {
@@ -12,9 +11,6 @@ import {
   toDataTable,
 } from './csvTable.ts';
 import { type CsvCell, type CsvRow, countCells } from './csvText.ts';
-
-/** Returns undefined to omit the field. */
-export type CellReader = (cell: CsvCell, column: number, line: number) => JsonNode | undefined;
 
 /** @throws {FileSyntaxError} at an invalid row */
 export function* readCsvObjects(
@@ -28,25 +24,6 @@ export function* readCsvObjects(
       value: stringNode((row.cells[column] as CsvCell).text),
     }));
     yield { line: row.line, data: objectNode(members) };
-  }
-}
-
-/**
- * Yields the JSON text of each row. The names are escaped only once for all rows.
- * @throws {FileSyntaxError} at an invalid row
- */
-export function* printCsvObjects(table: CsvTable, readCell: CellReader): Generator<JsonItem> {
-  const prefixes = table.names.map((name) => `${JSON.stringify(name)}:`);
-  for (const row of readRows(table)) {
-    if (countCells(row) === 0) continue;
-    let members = '';
-    for (let column = 0; column < prefixes.length; column++) {
-      const value = readCell(row.cells[column] as CsvCell, column, row.line);
-      if (value === undefined) continue;
-      if (members !== '') members += ',';
-      members += prefixes[column] + printJson(value);
-    }
-    yield { line: row.line, json: `{${members}}` };
   }
 }
 

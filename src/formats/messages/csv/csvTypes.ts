@@ -1,12 +1,11 @@
 /** Gives the cells of a CSV table their JSON types, from a declared type or else from the whole column. */
 import { findSimilarName } from '../../../base/text/findSimilarName.ts';
 import { type JsonNode, parseJson, stringNode, toJsonNode } from '../../schema/exactJson.ts';
-import type { SchemaField } from '../../schema/schema.ts';
+import { type SchemaField, schemaLimits } from '../../schema/schema.ts';
 import { LineError } from '../lineError.ts';
 import type { PayloadSchema } from '../shape/declaredPayload.ts';
 import { findExpectedText } from '../shape/findExpectedText.ts';
 import { type CellDoubt, ColumnDoubts } from './columnDoubts.ts';
-import type { CellReader } from './csvObjects.ts';
 import { type CsvTable, isPadded, readRows } from './csvTable.ts';
 import type { CsvCell } from './csvText.ts';
 import {
@@ -16,6 +15,7 @@ import {
   NumberNotation,
   toPointNotation,
 } from './decimalCommas.ts';
+import type { CellReader } from './printCsvObjects.ts';
 
 /** A schema, or a message type in the user's code. */
 export interface RowType {
@@ -23,12 +23,14 @@ export interface RowType {
   readonly fields: readonly RowField[];
 }
 
-interface RowField extends SchemaField {
+export interface RowField extends SchemaField {
   /**
    * The declared type, which is empty if `type` is only inferred from a use. Undefined for the field of a
    * schema, whose encoder validates the texts.
    */
   readonly codeType?: PayloadSchema;
+  /** Returns the fields of an object. It is a function, because a type can contain itself. */
+  listFields?(): readonly RowField[];
 }
 
 /** The declared JSON type, or a valid example if only the notation of a text differs. */
@@ -52,6 +54,7 @@ const exponentNumber = /^-?(?:0|[1-9]\d{0,14})(?:\.\d+)?e[+-]?(?:\d\d?|[0-2]\d\d
 const decimalMark = /\.|e[+-]|E[+-]0/;
 /** A double represents each integer of this length exactly. */
 const maxExactDigits = 15;
+const listType = /\barray\b|^repeated |^map$/;
 const booleanPattern = /^(?:true|false)$/i;
 
 /** Returns the first type with the most columns. At least half of the columns or of its fields must match. */
@@ -62,12 +65,32 @@ export function chooseRowType({ names }: CsvTable, types: readonly RowType[]): R
     .sort((a, b) => b.count - a.count)[0]?.type;
 }
 
-/** Protobuf accepts both `order_id` and `orderId`. */
-function findField({ fields }: RowType, column: string): RowField | undefined {
-  return (
-    fields.find(({ name }) => name === column) ??
-    fields.find(({ name }) => findSimilarName(column, [name])?.isCertain)
-  );
+function findField(type: RowType, column: string): RowField | undefined {
+  return findFieldPath(type, column)?.at(-1);
+}
+
+/**
+ * Returns the column's field, after the fields that contain it. A column such as `customer.id` is a path,
+ * unless a field has that very name. A path cannot lead into a list.
+ */
+export function findFieldPath({ fields }: RowType, column: string): readonly RowField[] | undefined {
+  const exact = fields.find(({ name }) => name === column);
+  if (exact !== undefined) return [exact];
+  const path: RowField[] = [];
+  let candidates = fields;
+  for (const segment of column.split('.')) {
+    // Protobuf accepts both `order_id` and `orderId`.
+    const field =
+      candidates.find(({ name }) => name === segment) ??
+      candidates.find(({ name }) => findSimilarName(segment, [name])?.isCertain);
+    if (field === undefined || path.push(field) > schemaLimits.depth) return undefined;
+    candidates = listType.test(field.type) ? [] : (field.listFields?.() ?? []);
+  }
+  return path;
+}
+
+export function isNullableField({ type }: SchemaField): boolean {
+  return type.split(' | ').includes('null');
 }
 
 /** Returns the indexes of the columns whose numbers are read with decimal commas. */
@@ -111,7 +134,7 @@ export function createTypedCellReader(
     let doubt = declared === undefined ? doubts[column]?.findText() : undefined;
     if (type === 'number' && mayGroupWithPoints) doubt = doubts[column]?.findThousands();
     if (doubt !== undefined && !hasCommas) onDoubt(name, doubt);
-    const isNullable = declared === undefined || field?.type.split(' | ').includes('null');
+    const isNullable = declared === undefined || (field !== undefined && isNullableField(field));
     const allowsEmptyText = type === 'string' && !field?.symbols.length;
     const isInferred = field?.codeType !== undefined && Object.keys(field.codeType).length === 0;
     const isDeclaredNumber = declared === 'number' && !isInferred && !hasCommas;
@@ -156,7 +179,7 @@ function isMeantAsType(text: string, type: CellType): boolean {
 
 /** Returns undefined if the field allows any type, or several. */
 function toCellType({ type, symbols }: SchemaField): CellType | undefined {
-  if (/\barray\b|^repeated |^map$/.test(type)) return 'named';
+  if (listType.test(type)) return 'named';
   if (symbols.length > 0) return 'string';
   const branches = type.split(' | ').filter((name) => name !== 'null' && name !== '');
   const [first, second] = new Set(
@@ -222,8 +245,14 @@ export function* inferTypes(table: CsvTable): Generator<readonly never[], TypedT
 }
 
 function inferType(text: string): CellType {
-  if (plainNumber.test(text) || exponentNumber.test(text)) return 'number';
+  const number = withLeadingZero(text);
+  if (plainNumber.test(number) || exponentNumber.test(number)) return 'number';
   return booleanPattern.test(text) ? 'boolean' : 'string';
+}
+
+/** Tools such as Oracle and Stata write 0.73 as .73, which JSON does not allow. */
+function withLeadingZero(text: string): string {
+  return text.replace(/^([+-]?)\./, (_match, sign) => `${sign}0.`);
 }
 
 /** Returns undefined if the text does not have the type. A number keeps all its digits. */
@@ -240,7 +269,7 @@ function convertCell(text: string, type: CellType): JsonNode | undefined {
     case 'number': {
       if (text.length <= maxExactDigits && plainNumber.test(text))
         return { type: 'number', value: Number(text), text, start: 0, end: 0 };
-      const { node } = parseJson(text.replace(/^(?:\+|(-))?0*(?=\d)/, '$1'));
+      const { node } = parseJson(withLeadingZero(text).replace(/^(?:\+|(-))?0*(?=\d)/, '$1'));
       return node?.type === 'number' ? node : undefined;
     }
   }

@@ -4,7 +4,7 @@ const commaNumber =
   /^-?(?:0|[1-9]\d{0,14}|[1-9]\d{0,2}(?:\.\d{3}){1,4})(?:,\d+)?(?:(?<=,\d+)e[+-]?\d{1,2}|e[+-]\d\d)?$/i;
 /** A comma before three digits can also separate thousands. */
 const certainComma = /,(?:\d{1,2}|\d{4,}|\d+e.*)$/i;
-const pointNumber = /^-?\d+\.\d+$/;
+const pointNumber = /^-?\d*\.\d+$/;
 
 /** Observes the cells of one column that are not empty. */
 export class NumberNotation {

@@ -7,7 +7,7 @@ import { decodeRawProtobuf } from './rawProtobuf.ts';
 import type { ReadFormat } from './readFormats.ts';
 
 export type PlainFormat =
-  Exclude<DataFormat, { name: 'schema' | 'none' }> | { readonly name: 'protobuf-raw' };
+  Exclude<DataFormat, { name: 'schema' | 'json' | 'none' }> | { readonly name: 'protobuf-raw' };
 
 const plainFormatNames: ReadonlySet<string> = new Set<PlainFormat['name']>([
   'string',

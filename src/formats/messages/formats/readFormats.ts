@@ -8,7 +8,7 @@ const jsonFormats = ['json', 'connect-json'] as const;
 const simpleFormats = [
   'auto',
   'bytes',
-  ...jsonFormats,
+  'connect-json',
   'protobuf-raw',
   'gzip',
   'consumer-offsets',

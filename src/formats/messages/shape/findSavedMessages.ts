@@ -7,10 +7,10 @@ import { findCutValue } from '../../kafkaFile/findCutValue.ts';
 import { findMergeConflicts, findOverlappingConflict } from '../../kafkaFile/findMergeConflicts.ts';
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';
 import { type ProducerText, planProducerText, toProducerText } from '../../kafkaFile/producerText.ts';
+import { mapSchemaPaths } from '../../kafkaFile/schemaUses.ts';
 import { findPragma, findProperty, type KafkaFile, type PositionedBlock } from '../../kafkaFile/syntax.ts';
 import { parseTemplate } from '../../kafkaFile/template.ts';
 import { valueProblems } from '../../kafkaFile/valueProblems.ts';
-import { parseSchemaOrigin } from '../../schema/origin.ts';
 import type { SavedMessage, TopicPayloads } from './declaredPayload.ts';
 import { getKeptLabel } from './keptMessage.ts';
 
@@ -112,9 +112,6 @@ function findProblem(text: ProducerText): 'variables' | 'errors' | undefined {
 
 /** A block's schema file is relative to the `.kafka` file, but a sample's is relative to the folder. */
 function resolveSchemaPaths(text: ProducerText, path: string): ProducerText {
-  const resolve = (schema: string | undefined): string | undefined => {
-    if (schema === undefined || parseSchemaOrigin(schema).type === 'subject') return schema;
-    return /^(?:[a-z]:)?[\\/]/i.test(schema) ? schema : path.slice(0, path.lastIndexOf('/') + 1) + schema;
-  };
-  return { ...text, keySchema: resolve(text.keySchema), valueSchema: resolve(text.valueSchema) };
+  const folder = path.slice(0, path.lastIndexOf('/') + 1);
+  return mapSchemaPaths(text, (schema) => (/^(?:[a-z]:)?[\\/]/i.test(schema) ? schema : folder + schema));
 }

@@ -34,14 +34,15 @@ export class ProtoJsonReader {
   message(desc: DescMessage, node: JsonNode): ReflectMessage {
     const form = getJsonForm(desc);
     if (form === 'any') return this.#readAny(desc, node);
-    if (form === 'wrapper') {
+    if (form === 'wrapper' && node.type !== 'object') {
       const message = reflect(desc);
       const [field] = desc.fields;
       if (field !== undefined) this.#setField(message, field, node);
       return message;
     }
     // A timestamp or duration that cannot be represented as a string is given as an object with its fields.
-    if (form === 'message' || (form === 'text' && node.type === 'object'))
+    // "Tools for Apache Kafka" also writes wrappers such as Int32Value in that way.
+    if (form === 'message' || form === 'wrapper' || (form === 'text' && node.type === 'object'))
       return this.#readFields(desc, node);
     const overflow = findOverflowingNumber(node);
     if (overflow !== undefined) {

@@ -1,7 +1,9 @@
 /** Finds the topics that the project's code uses and its Compose files do not create. */
 
-import type { DeclaredTopic } from '../../../analysis/workspace/model/declaredTopic.ts';
-import { planTopicCreation } from '../../../analysis/workspace/model/planTopicCreation.ts';
+import {
+  planTopicCreation,
+  type TopicDeclarations,
+} from '../../../analysis/workspace/model/planTopicCreation.ts';
 import { type ServiceLocation, serviceTopics } from '../../../analysis/workspace/model/topicMap.ts';
 import { addTo } from '../../../base/collections/multimap.ts';
 import { isTestPath } from '../../../base/files/projectPaths.ts';
@@ -16,9 +18,8 @@ import type { ComposeImport } from './importCompose.ts';
 
 export type CodeTopics = ReadonlyMap<string, ClusterFileTopic>;
 
-export interface ScannedCode {
+export interface ScannedCode extends TopicDeclarations {
   readonly references: readonly ServiceLocation[];
-  readonly declaredTopics: readonly DeclaredTopic[];
 }
 
 /** Keeps the offer readable, and the cluster's startup fast. */
@@ -46,7 +47,7 @@ export function findCodeTopics(
   const topics = new Map<string, ClusterFileTopic>();
   const namesByReason = new Map<string, string[]>();
   for (const name of names.slice(0, maxTopics)) {
-    const plan = planTopicCreation(name, code.declaredTopics, content.brokers ?? 1, l10n);
+    const plan = planTopicCreation(name, code, content.brokers ?? 1, l10n);
     const reason = 'reason' in plan ? plan.reason : validateTopic(plan, checkConfig, l10n);
     if (reason !== undefined) addTo(namesByReason, reason, name);
     else if (!('reason' in plan)) topics.set(name, plan);

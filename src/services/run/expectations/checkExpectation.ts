@@ -1,6 +1,6 @@
 /** Checks the expectation of a CONSUMER block against the messages that arrived since the run started. */
 import { toKafkaError } from '../../../client/errors.ts';
-import type { PartitionOffset } from '../../../client/model.ts';
+import { type PartitionOffset, testGroupMark } from '../../../client/model.ts';
 import { hasExpectation, readExpectation } from '../../../formats/kafkaFile/expectation.ts';
 import { plainText } from '../../../formats/kafkaFile/formats.ts';
 import { type ConsumerPlan, planConsumer } from '../../../formats/kafkaFile/plan.ts';
@@ -43,14 +43,12 @@ export async function captureStartOffsets(file: KafkaFile, context: RunContext):
 
 /**
  * Reads the topic and reports whether the expectation is met.
- * @param newGroups the groups that had no offsets before the run. The block adds its own, if it is new.
  * @throws {RunError} If the result cannot be determined.
  */
 export async function checkExpectation(
   block: ConsumerBlock,
   scope: VariableScope,
   startOffsets: Offsets,
-  newGroups: Set<string>,
   context: RunContext,
 ): Promise<ActionOutcome> {
   const { service, signal, l10n } = context;
@@ -78,9 +76,10 @@ export async function checkExpectation(
   const readsValuesAsText = plan.valueFormat.name === 'string' && plan.valueFormat !== plainText;
   const matchCounter = new MatchCounter(conditions, { ...expectation, readsValuesAsText }, zone);
   try {
-    const committed = (await fetchCommittedOffsets(group, newGroups, context)).filter(isRead);
+    const { offsets, isTestGroup } = await fetchCommittedOffsets(group, context);
+    const committed = offsets.filter(isRead);
     const starts = [...(await resolveStartOffsets(plan, startOffsets, context)).filter(isRead), ...committed];
-    if (group && !newGroups.has(group))
+    if (group && !isTestGroup)
       await protectWaiting({ group, topic, committed, ends: startOffsets.filter(isRead) }, context);
     if (group && (await context.approveSideEffect?.({ kind: 'useGroup', topic, group })) === false)
       throw new RunError(l10n.t('The run was cancelled.'));
@@ -95,7 +94,7 @@ export async function checkExpectation(
       l10n,
     });
     await watch.watch(expectation.withinMs);
-    if (group !== undefined) await commitOffsets(group, watch.positions, context);
+    if (group !== undefined) await commitOffsets(group, watch.positions, isTestGroup, context);
   } catch (error) {
     throw error instanceof RunError
       ? error
@@ -155,35 +154,41 @@ function fetchCurrentOffsets(
 /**
  * Returns the committed offsets of a group without joining it. A group member would only read the partitions
  * assigned to it. Joining would also take those partitions away from the service under test.
+ * `isTestGroup` is true if the group is new, or if expectations have created it and made all its commits.
  */
 async function fetchCommittedOffsets(
   group: string | undefined,
-  newGroups: Set<string>,
   { service, signal, l10n }: RunContext,
-): Promise<Offsets> {
-  if (group === undefined) return [];
+): Promise<{ readonly offsets: Offsets; readonly isTestGroup: boolean }> {
+  if (group === undefined) return { offsets: [], isTestGroup: false };
   const { members, partitions } = await retryRequest(() => service.describeGroup(group), signal);
   if (members.length > 0) {
     throw new RunError(
       l10n.t('Consumer group "{0}" has members. Stop them, or use another name after "@group:".', group),
     );
   }
-  if (partitions.every(({ committed }) => committed === undefined)) newGroups.add(group);
-  return partitions.flatMap(({ topic, partition, committed, start = 0, end = Number.POSITIVE_INFINITY }) =>
-    committed === undefined || committed < start || committed > end
-      ? []
-      : [{ topic, partition, offset: committed }],
+  const isTestGroup = partitions.every(
+    ({ committed, hasTestMark }) => committed === undefined || hasTestMark,
   );
+  const offsets = partitions.flatMap(
+    ({ topic, partition, committed, start = 0, end = Number.POSITIVE_INFINITY }) =>
+      committed === undefined || committed < start || committed > end
+        ? []
+        : [{ topic, partition, offset: committed }],
+  );
+  return { offsets, isTestGroup };
 }
 
 async function commitOffsets(
   group: string,
   positions: Offsets,
+  isTestGroup: boolean,
   { service, signal, onCommit }: RunContext,
 ): Promise<void> {
   if (positions.length === 0) return;
+  const metadata = isTestGroup ? testGroupMark : '';
   await retryRequest(async () => {
-    const [failure] = (await service.admin.alterGroupOffsets(group, positions)).failures;
+    const [failure] = (await service.admin.alterGroupOffsets(group, positions, metadata)).failures;
     if (failure !== undefined) throw failure.error;
   }, signal);
   onCommit?.(group, positions);

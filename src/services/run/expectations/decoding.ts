@@ -52,9 +52,9 @@ function applyFormat(
   l10n: Localizer,
 ): StoredRecord {
   const bytes = record[side];
+  if (bytes === null || record.decoded?.[side] !== undefined) return record;
   const isUtf8 = format.name === 'string' && format.encoding === 'utf8';
-  if (bytes === null || format.name === 'none' || isUtf8 || record.decoded?.[side] !== undefined)
-    return record;
+  if (format.name === 'none' || format.name === 'json' || isUtf8) return record;
   const markUndecoded = (reason: string): StoredRecord => ({
     ...record,
     decoded: { ...record.decoded, [side]: { reason } },

@@ -58,7 +58,7 @@ export function createFlowCode(
     onDidChange: index.onDidChange,
     getProgress: () => index.progress,
     getModel: () => index.model,
-    getDeclaredTopics: () => index.model.declaredTopics,
+    getDeclarations: () => index.model,
     locate: async (service, selection) => locateService(service, selection, index.model),
   };
 }

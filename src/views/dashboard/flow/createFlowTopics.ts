@@ -12,7 +12,7 @@ import type { FlowCodeSource } from './flowCode.ts';
 
 export interface TopicCreationDependencies {
   readonly l10n: FormattingLocalizer;
-  readonly flowCode: Pick<FlowCodeSource, 'getDeclaredTopics'>;
+  readonly flowCode: Pick<FlowCodeSource, 'getDeclarations'>;
   readonly rules: TopicNameRules;
   readonly readClusterFile?: ((topic: string) => Promise<ClusterFile>) | undefined;
   topicDefaults(): TopicDefaults;
@@ -43,7 +43,7 @@ export async function createFlowTopics(
     );
   const { partitions, replicas } = deps.topicDefaults();
   const replicationFactor = Math.min(replicas, cluster.brokers.length);
-  const declared = deps.flowCode.getDeclaredTopics();
+  const declared = deps.flowCode.getDeclarations();
   const topics: NewTopic[] = [];
   const failures: string[] = [];
   for (const name of names) {
@@ -56,7 +56,8 @@ export async function createFlowTopics(
     if (inFile !== undefined) topics.push({ name, ...brokerDefaults, ...inFile });
     else if ('reason' in plan)
       failures.push(l10n.t('Left for the application to create: {0}. {1}', name, plan.reason));
-    else if (declared.some((topic) => topic.name === name)) topics.push({ name, ...brokerDefaults, ...plan });
+    else if (declared.declaredTopics.some((topic) => topic.name === name))
+      topics.push({ name, ...brokerDefaults, ...plan });
     else topics.push({ name, partitions, replicationFactor });
   }
   if (topics.length > 0 && !(await deps.confirmNewTopics(topics))) return;

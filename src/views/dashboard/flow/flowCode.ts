@@ -1,8 +1,8 @@
 /** The interface through which the Flow view reads and opens the application's code. */
 
 import type { AssignmentModel } from '../../../analysis/workspace/model/assignment.ts';
-import type { DeclaredTopic } from '../../../analysis/workspace/model/declaredTopic.ts';
 import type { SourceLine } from '../../../analysis/workspace/model/fact.ts';
+import type { TopicDeclarations } from '../../../analysis/workspace/model/planTopicCreation.ts';
 import type { WorkspaceIndex } from '../../../analysis/workspace/workspaceIndex.ts';
 import type { Disposable } from '../../../base/async/disposable.ts';
 import type { FlowInput } from '../../../services/flow/flowInput.ts';
@@ -25,7 +25,7 @@ export interface FlowCodeSource {
   onDidChange(listener: () => void): Disposable;
   /** Returns undefined after the first scan. The counts change without `onDidChange`. */
   getProgress(): WorkspaceIndex['progress'];
-  getDeclaredTopics(): readonly DeclaredTopic[];
+  getDeclarations(): TopicDeclarations;
   /** Opens a listener or publisher of the service. Prompts for one if several match. */
   open(
     service: string,

@@ -36,7 +36,7 @@ export function createFlowCodeSource(host: DashboardHost, code: ProjectFlowCode)
     read: () => code.read(),
     onDidChange: (listener) => code.onDidChange(listener),
     getProgress: () => code.getProgress(),
-    getDeclaredTopics: () => code.getDeclaredTopics(),
+    getDeclarations: () => code.getDeclarations(),
     async open(service, selection) {
       const opener = requireMember(host, 'code').code;
       const lines = (await code.locate?.(service, selection)) ?? [];

@@ -3,7 +3,7 @@
 import { withTimeout } from '../../../base/async/withTimeout.ts';
 import { toEditableText } from '../../../client/formats/editableText.ts';
 import { fetchTopicLimits } from '../../../client/produce/stages/topicLimits.ts';
-import { type ProducerText, writeProducerText } from '../../../formats/kafkaFile/producerText.ts';
+import type { ProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import { decodeLosslessText, formatHex } from '../../../formats/messages/bytes.ts';
 import { isRetryHeader } from '../../../formats/messages/deadLetters/deadLetter.ts';
 import { listFailureHeaders } from '../../../formats/messages/deadLetters/readFailure.ts';
@@ -11,6 +11,7 @@ import { decodedText } from '../../../formats/messages/decoded.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import { toProducerText } from '../../../formats/messages/producerForm.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
+import { writeShareableBlock } from '../../../services/run/omitCredentials.ts';
 import type { FormSchemas } from '../publish/draftSchemas.ts';
 import type { Draft } from '../publish/publishRequests.ts';
 import type { TestMessageDependencies } from '../publish/testMessageActions.ts';
@@ -86,7 +87,7 @@ export class RecordActions {
     }
     const text =
       part === 'kafka'
-        ? writeProducerText(await this.#statePlainText(toProducerText(record)))
+        ? writeShareableBlock(await this.#statePlainText(toProducerText(record)), this.#deps.formSchemas.l10n)
         : formatForClipboard(record, part, await this.#decoder.inspect(record));
     await this.#deps.copyText(text);
     this.#report({ kind: 'copied', part });

@@ -193,7 +193,7 @@ export class DraftSchemas {
   }
 
   #describeSchema(
-    { kind, name, file = '', registered, id }: TopicEncoder,
+    { kind, name, file, registered, id }: TopicEncoder,
     isUsable: boolean,
   ): SchemaStatus['resolved'] {
     const { l10n } = this.#deps;
@@ -202,7 +202,7 @@ export class DraftSchemas {
       format: formatNameByKind[kind],
       label:
         registered === undefined
-          ? basename(file)
+          ? ((file && basename(file)) ?? l10n.t('Inline schema'))
           : l10n.t('{0}, version {1}', registered.subject, registered.version),
       detail: [name ?? formatNameByKind[kind], ...(isUsable ? [idLabel] : [])].join(' · '),
     };

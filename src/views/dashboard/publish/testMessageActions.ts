@@ -2,15 +2,10 @@
 import { errorMessage } from '../../../base/errors.ts';
 import { keptMessagesPath } from '../../../base/files/projectPaths.ts';
 import type { Localizer } from '../../../base/localizer.ts';
-import { isCredentialHeader } from '../../../base/settings/credentialNames.ts';
-import { formatLimitedList } from '../../../base/text/formatLimitedList.ts';
-import {
-  type HeaderText,
-  type ProducerText,
-  writeProducerText,
-} from '../../../formats/kafkaFile/producerText.ts';
+import type { ProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import type { SavedMessage } from '../../../formats/messages/shape/declaredPayload.ts';
 import { getDisplayName, getKeptLabel } from '../../../formats/messages/shape/keptMessage.ts';
+import { omitCredentials, writeShareableBlock } from '../../../services/run/omitCredentials.ts';
 import type { ConfirmOptions, DashboardHost } from '../host/dashboardHost.ts';
 import { TestMessageFile } from './testMessageFile.ts';
 
@@ -111,7 +106,7 @@ export class TestMessageActions {
   /** Opens the message as a new `.kafka` file. A host without an editor downloads it. */
   async saveSeparately(message: ProducerText): Promise<void> {
     const host = this.#host;
-    const block = writeProducerText(message);
+    const block = writeShareableBlock(message, host.l10n);
     if (host.openDocument !== undefined) return await host.openDocument('kafka', block);
     const title = host.l10n.t('Save as .kafka');
     const writer = await host.saveFile({ title, name: 'message.kafka', filters: { Kafka: ['kafka'] } });
@@ -147,24 +142,4 @@ export class TestMessageActions {
     if (folder === undefined) throw new Error(l10n.t('Open the folder of your project first.'));
     return new TestMessageFile(folder, l10n);
   }
-}
-
-/**
- * Removes the headers that may contain a credential, because the file is checked in.
- * @param written the headers that the user has already written into the block
- */
-function omitCredentials(message: ProducerText, written: readonly HeaderText[], l10n: Localizer) {
-  const isWritten = ({ key, value }: HeaderText) =>
-    written.some((own) => own.key === key && own.value === value);
-  const omitted = message.headers.filter((header) => isCredentialHeader(header.key) && !isWritten(header));
-  if (omitted.length === 0) return { message, notes: [] };
-  const note = l10n.t(
-    'Headers that may contain a credential are not saved: {0}. To send a test value, add it in the file.',
-    formatLimitedList(
-      omitted.map(({ key }) => key),
-      l10n,
-    ),
-  );
-  const headers = message.headers.filter((header) => !omitted.includes(header));
-  return { message: { ...message, headers }, notes: [note] };
 }

@@ -5,13 +5,12 @@ import { TaskQueue } from '../../../base/async/taskQueue.ts';
 import { keptMessagesPath } from '../../../base/files/projectPaths.ts';
 import { readFile, writeFile } from '../../../base/files/retryingFs.ts';
 import type { Localizer } from '../../../base/localizer.ts';
-import { readFormat } from '../../../formats/kafkaFile/formats.ts';
 import {
   type ProducerText,
   planProducerText,
   writeProducerText,
 } from '../../../formats/kafkaFile/producerText.ts';
-import { writeSchemaFormat } from '../../../formats/kafkaFile/schemaFormat.ts';
+import { mapSchemaPaths } from '../../../formats/kafkaFile/schemaUses.ts';
 import type { SavedMessage } from '../../../formats/messages/shape/declaredPayload.ts';
 import { findSavedMessages } from '../../../formats/messages/shape/findSavedMessages.ts';
 import {
@@ -132,22 +131,7 @@ function isSameText(left: ProducerText, right: ProducerText): boolean {
 
 /** A decoded message names its schema file by an absolute path, which would not work on another machine. */
 function withRelativeSchemas(message: ProducerText, folder: string): ProducerText {
-  const convertPath = (path = ''): string => (isAbsolute(path) ? toDisplayPath([folder], path) : path);
-  const convertFormat = (text: string): string => {
-    const parsed = readFormat(text, false);
-    if (!('value' in parsed) || parsed.value.name !== 'schema') return text;
-    const { origin } = parsed.value;
-    if (origin.type !== 'file') return text;
-    return writeSchemaFormat({ ...parsed.value, origin: { ...origin, path: convertPath(origin.path) } })
-      .format;
-  };
-  return {
-    ...message,
-    keyFormat: convertFormat(message.keyFormat),
-    keySchema: convertPath(message.keySchema),
-    valueFormat: convertFormat(message.valueFormat),
-    valueSchema: convertPath(message.valueSchema),
-  };
+  return mapSchemaPaths(message, (path) => (isAbsolute(path) ? toDisplayPath([folder], path) : path));
 }
 
 async function rewriteFile<Result extends { readonly content: string }>(

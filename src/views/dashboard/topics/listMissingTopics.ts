@@ -10,17 +10,17 @@ export type MissingTopics = ReadonlyMap<string, Partial<NewTopic>>;
 
 /** Omits a topic that only the application can create correctly. An incomplete list proves no absence. */
 export function listMissingTopics(
-  { references, declaredTopics }: WorkspaceModel,
+  model: WorkspaceModel,
   cluster: ClusterInfo,
   l10n: Localizer,
 ): MissingTopics {
   const missing = new Map<string, Partial<NewTopic>>();
   if (cluster.completeness !== 'complete') return missing;
   const existing = new Set(cluster.topics.map(({ name }) => name));
-  const uses = [...references.filter(({ act }) => act !== 'named'), ...declaredTopics];
+  const uses = [...model.references.filter(({ act }) => act !== 'named'), ...model.declaredTopics];
   for (const name of new Set(uses.map((use) => use.name).sort())) {
     if (name === '' || existing.has(name) || isHiddenTopic(name)) continue;
-    const plan = planTopicCreation(name, declaredTopics, cluster.brokers.length, l10n);
+    const plan = planTopicCreation(name, model, cluster.brokers.length, l10n);
     if (!('reason' in plan)) missing.set(name, plan);
   }
   return missing;

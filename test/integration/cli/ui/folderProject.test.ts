@@ -37,7 +37,7 @@ describe('the folder of eddy ui', () => {
     const { locations, serviceIds } = await waitForTopics(project, 'orders');
     assert.equal(locations.find(({ act }) => act === 'reads')?.service, 'billing');
     assert.match(JSON.stringify(serviceIds), /invoices/);
-    assert.partialDeepStrictEqual(project.flowCode.getDeclaredTopics(), [
+    assert.partialDeepStrictEqual(project.flowCode.getDeclarations().declaredTopics, [
       { name: 'orders', partitions: { value: 7 } },
     ]);
     assert.match(JSON.stringify(await project.findPayloads('orders')), /amount/);

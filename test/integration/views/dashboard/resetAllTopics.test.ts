@@ -63,9 +63,9 @@ describe('Reset Offsets in all topics', () => {
       const alter = service.admin[method];
       await alter(group, [at('orders', 0), at('refunds', 0)]);
       let callCount = 0;
-      service.admin[method] = (...args) => {
+      service.admin[method] = (...[groupId, offsets]: Parameters<typeof alter>) => {
         callCount++;
-        return alter(...args);
+        return alter(groupId, offsets);
       };
       const { host, previews } = createHost(['Earliest', 'OK']);
       await resetOffsets(host, target);

@@ -4,9 +4,11 @@ import assert from 'node:assert/strict';
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
-import { emptyModel } from '../../../../src/analysis/workspace/model/workspaceModel.ts';
+import { FolderScan } from '../../../../src/analysis/workspace/folderScan.ts';
+import { buildWorkspaceModel, emptyModel } from '../../../../src/analysis/workspace/model/workspaceModel.ts';
 import { initFolder } from '../../../../src/cli/init/initCommand.ts';
 import { parseClusterFile } from '../../../../src/services/project/parseClusterFile.ts';
+import { installedGrammars } from '../../analysis/workspace/analysis/installedGrammars.ts';
 import { declareTopic } from '../../analysis/workspace/declareTopic.ts';
 import { oneBroker, useTemporaryProjects } from '../../services/project/compose/temporaryProject.ts';
 
@@ -211,6 +213,21 @@ describe('the prompts and output of eddy init', () => {
       assert.doesNotMatch(await init(), /at most/);
       declaredTopics.push(declareTopic('surplus', 1));
       assert.match(await init(), /and 192 more\.\nEddy adds at most 200 topics/);
+    });
+
+    it("leaves Debezium's schema history to Debezium", async () => {
+      const config = {
+        'connector.class': 'io.debezium.connector.mysql.MySqlConnector',
+        'topic.prefix': 'ferries',
+        'schema.history.internal.kafka.topic': 'ferries.ddl',
+      };
+      const root = createProject({ 'connector.json': JSON.stringify({ name: 'ferries', config }, null, 2) });
+      const model = buildWorkspaceModel([
+        { ...(await new FolderScan(root, installedGrammars).scan()), root },
+      ]);
+      const output = await initFolder(root, ['--add-topics'], { code: { read: async () => model } });
+      assert.match(output, /Left for the application to create: ferries\.ddl\. Kafka Connect and Debezium/);
+      assert.deepEqual(readTopics(root), {});
     });
 
     it('explains each topic that it leaves to the application', async () => {

@@ -22,6 +22,13 @@ const orders = [11, 12].map((id, offset) =>
   record(offset, { key: long(id), value: { id, price: 200 }, headers: { __TypeId__: 'shop.Order' } }),
 );
 
+const authorized = [0, 1].map((offset) =>
+  record(offset, {
+    value: { price: 200 },
+    headers: { Authorization: 'Bearer abc', Cookie: 'id=abc', from: 'web' },
+  }),
+);
+
 function sourceOf(records: readonly StoredRecord[], found = noPayloads) {
   const service = {
     listOwnRanges: async () => [],
@@ -68,6 +75,12 @@ describe('New .kafka File from Topic', () => {
     assert.deepEqual((await check(text)).warnings, []);
   });
 
+  it('omits the headers with credentials, and names them', async () => {
+    const text = await writeKafkaFile(sourceOf(authorized), 'orders');
+    assert.match(text, /\n-- Headers .* not saved: Authorization, Cookie\..*\nheaders: from=web\n/s);
+    assert.doesNotMatch(text, /abc/);
+  });
+
   it("uses the listener's type for an empty topic, and names it", async () => {
     const text = await writeKafkaFile(sourceOf([], parcelPayloads), 'parcels');
     assert.match(text, /-- Suggested from Parcel, which ParcelListener.java reads\n-- The field address/);
@@ -110,6 +123,18 @@ describe('the shape warnings of a PRODUCER block', () => {
     assert.equal(
       await fixAll(`${start}key-format: integer\n{"id": 90, "price": {{n}} }`),
       `${start}key-format: long\n-- @header: ["__TypeId__", "shop.Order"]\nkey: 90\n{"id": 90, "price": {{n}} }`,
+    );
+  });
+
+  it('offers no fix that copies a credential into the file', async () => {
+    const { warnings } = await check('PRODUCER\ntopic: orders\nkey: a\n{"price": 5}', sourceOf(authorized));
+    assert.deepEqual(
+      warnings.map(({ values, fix }) => [values[1], fix !== undefined]),
+      [
+        ['Authorization', false],
+        ['Cookie', false],
+        ['from', true],
+      ],
     );
   });
 

@@ -2,6 +2,11 @@
 import assert from 'node:assert/strict';
 import { findFileProblems } from '../../../../src/formats/kafkaFile/findProblems.ts';
 import { parseKafkaFile } from '../../../../src/formats/kafkaFile/parse.ts';
+import {
+  emptyText,
+  readProducerText,
+  writeProducerText,
+} from '../../../../src/formats/kafkaFile/producerText.ts';
 import type { QuickFix } from '../../../../src/formats/kafkaFile/syntax.ts';
 
 const block = (...lines: readonly string[]): string => ['PRODUCER p', 'topic: a', ...lines].join('\n');
@@ -99,11 +104,36 @@ describe('typos in a producer block', () => {
   });
 });
 
+describe('a comment in a JSON value', () => {
+  it('is reported below and inside the value, also after an empty line', () => {
+    for (const lines of [
+      ['{"id": 1}', '-- old'],
+      ['', '[{{number.int}}]', '', '-- old'],
+      ['{', '  "id": 1', '  -- old', '}'],
+      ['-- @messages: array', '[1, 2]', '-- old'],
+      ['42', '-- old'],
+    ])
+      assert.partialDeepStrictEqual(warnings(block(...lines)), [
+        { code: 'comment-misplaced', values: ['-- old'] },
+      ]);
+  });
+
+  it('is written as a pragma if it belongs to a message', () => {
+    const value = '{"id": 1}\n-- signed';
+    const text = writeProducerText({ ...emptyText, topic: 'a', tombstone: false, value });
+    assert.deepEqual(warnings(text), []);
+    assert.equal(readProducerText(text)?.value, value);
+  });
+});
+
 describe('values that cause no warning', () => {
   const messages: Readonly<Record<string, readonly string[]>> = {
     JSON: ['{', '  "key": "a",', '  "value": { "topic": "x" }', '}'],
     'JSON lines': ['{"key":1}', '{"key":2}'],
     'JSON with typographic quotes inside': ['{ "says": "“hi”, “you”" }'],
+    'JSON lines with a comment, which is skipped': ['-- @messages: lines', '{"key":1}', '-- old'],
+    SQL: ['SELECT 1', '-- one row'],
+    'a template with a signature': ['{{lorem.words}}', '-- Kim'],
     'a JSON string': ['"key"'],
     YAML: ['name: Kim', 'key: 5', 'topic: x'],
     'YAML that begins with a property-like key': ['value: 21.5', 'unit: C'],

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { parseOverrides } from '../../../../../src/cli/publish/publishOverrides.ts';
 import type { PayloadEncoders } from '../../../../../src/client/produce/encoding/payloadEncoders.ts';
 import type { MessageReaderOptions } from '../../../../../src/client/produce/input/messageReader.ts';
-import { toCodeRowType } from '../../../../../src/client/produce/input/rowTypes.ts';
+import { toCodeRowType, toRowType } from '../../../../../src/client/produce/input/rowTypes.ts';
 import type { MessageOverrides } from '../../../../../src/formats/messages/input/messageOverrides.ts';
 import { readSchema } from '../../../../../src/formats/schema/kinds.ts';
 import type { SchemaKind } from '../../../../../src/formats/schema/schema.ts';
@@ -277,6 +277,70 @@ describe('CSV without a value column', () => {
       assert.match(notes, /types of Loan.\n"at" in line 3 may not be valid for Loan. [^\n]+$/);
       assert.equal(values[1], `{"n":2,"at":"${invalid}"}`);
     }
+  });
+
+  it('reads a number without a zero before its point', async () => {
+    const { values } = await readRows('rate,note\n.73,.\n-.5,.x\n2,.7');
+    assert.deepEqual(values, [
+      '{"rate":0.73,"note":"."}',
+      '{"rate":-0.5,"note":".x"}',
+      '{"rate":2,"note":".7"}',
+    ]);
+  });
+
+  describe('with dots in the column names', () => {
+    const address = { type: 'object', properties: { zip: { type: 'string' } } };
+    const customer = { type: 'object', properties: { id: { type: 'integer' }, address } };
+    const properties = {
+      customer: { anyOf: [customer, { type: 'null' }] },
+      stops: { type: 'array', items: address },
+      'app.version': { type: 'string' },
+      shopId: { type: 'integer' },
+      code: { type: 'string' },
+    };
+    const findRowTypes = async () => [toCodeRowType({ typeName: 'Loan', value: { properties } })];
+
+    it('nests the paths of the type, with their declared types', async () => {
+      const table = 'customer.id,app.version,customer.address.zip\n7,2,10115\n,3,';
+      const { values, notes } = await readRows(table, { findRowTypes });
+      assert.deepEqual(values, [
+        '{"customer":{"id":7,"address":{"zip":"10115"}},"app.version":"2"}',
+        '{"customer":null,"app.version":"3"}',
+      ]);
+      assert.match(notes, /types of Loan\.$/);
+    });
+
+    it('names the other columns, and does not claim to use the type', async () => {
+      const table = 'code,app.version,customer.id,stops.zip,shop.id\n1,2,3,4,5';
+      const { values, notes } = await readRows(table, { findRowTypes });
+      assert.deepEqual(values, [
+        '{"code":"1","app.version":"2","customer":{"id":3},"stops.zip":4,"shop.id":5}',
+      ]);
+      assert.match(
+        notes,
+        /line 1\. These columns are not nested, because Loan has no such paths: stops.zip, shop.id\.$/,
+      );
+    });
+
+    it('accepts a column for the whole object only in the rows without its fields', async () => {
+      const table = 'customer,customer.id\n,7\n"{""id"":8}",\n"{""id"":8}",9';
+      const { messages, error } = await readInput(table, { fileName: 'a.csv', findRowTypes });
+      assert.deepEqual(
+        messages.map(({ value }) => String(value)),
+        ['{"customer":{"id":7}}', '{"customer":{"id":8}}'],
+      );
+      assert.match(error, /^4 Both "customer" and one of its fields/);
+    });
+
+    it('nests the paths of a schema', async () => {
+      const text =
+        'syntax = "proto3"; message Loan { Person first_owner = 1; } message Person { string zip = 1; }';
+      const schema = readSchema({ kind: 'PROTOBUF', text, references: [] });
+      const { values } = await readRows('first_owner.zip\n10115', {
+        findRowTypes: async () => [toRowType(schema)],
+      });
+      assert.deepEqual(values, ['{"first_owner":{"zip":"10115"}}']);
+    });
   });
 
   it('converts cells to inferred types, but accepts other words', async () => {

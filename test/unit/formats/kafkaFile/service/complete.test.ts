@@ -32,6 +32,7 @@ describe('completion', () => {
     [producer, 'hea|\n{}', 'headers', 'headers: \n{}'],
     [producer, 'k|ey: long', 'key-format', 'key-format: long'],
     [producer, 'tomb|', '-- @tombstone', '-- @tombstone'],
+    [producer, 'value-format: js|', 'json', 'value-format: json'],
     [producer, 'key-format: string(|)', 'hex', 'key-format: string(hex)'],
     [producer, 'key-format: avro(|', 'order.avsc', 'key-format: avro(order.avsc)'],
     [producer, 'headers: a=1, t|', 'trace-id', 'headers: a=1, trace-id='],
@@ -74,6 +75,8 @@ describe('completion', () => {
 
   const lists: readonly (readonly [typed: string, ...labels: readonly string[]])[] = [
     ['value-format: avro\nvalue-schema: |', 'order.avsc', 'orders-value'],
+    ['value-format: avro\nvalue-schema: file(|)', 'file(order.avsc)'],
+    ['value-format: protobuf(shop.Order)\nvalue-schema: file(./|', 'file(./order.proto)'],
     ['value-format: protobuf(|)', 'order.proto'],
     ['-- @messages: |', 'lines', 'array', 'rows.csv'],
     ['headers: |', 'trace-id'],

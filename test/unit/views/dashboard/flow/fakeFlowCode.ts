@@ -46,8 +46,8 @@ export class FakeFlowCode implements FlowCodeSource {
     return emptyModel;
   }
 
-  getDeclaredTopics(): readonly DeclaredTopic[] {
-    return this.declaredTopics;
+  getDeclarations() {
+    return { declaredTopics: this.declaredTopics };
   }
 
   async open(...[service, { topic, group }]: Parameters<FlowCodeSource['open']>): Promise<void> {

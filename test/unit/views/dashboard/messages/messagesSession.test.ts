@@ -566,6 +566,14 @@ describe('MessagesSession', () => {
     assert.deepEqual([offered[0]?.topic, offered[0]?.all, offered[0]?.shown], ['orders', 2, 2]);
   });
 
+  it('omits a credential from a message that it copies as a block', async () => {
+    await cluster.add([record(0, { value: '{}', headers: { Authorization: 'Bearer abc' } })]);
+    await read();
+    await send({ type: 'copyRecord', position: position(0), part: 'kafka' });
+    assert.match(copied[0] ?? '', /^-- Headers .* not saved: Authorization\./);
+    assert.doesNotMatch(copied[0] ?? '', /abc/);
+  });
+
   it('sends no histogram requests while no messages arrive', async () => {
     await cluster.add([record(0, { timestamp: 1_990_000 }), record(1, { timestamp: 1_999_000 })]);
     await read();

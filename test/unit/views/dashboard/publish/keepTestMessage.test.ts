@@ -163,6 +163,15 @@ describe('TestMessageActions', () => {
     assert.match(documents.join(), /@tombstone/);
   });
 
+  it('omits a credential from a separate file too', async () => {
+    const { actions, documents } = createActions();
+    await actions.saveSeparately({ ...order, headers: [{ key: 'Cookie', value: 'id=abc' }] });
+    assert.match(
+      documents.join(),
+      /^-- Headers .* not saved: Cookie\..*\nPRODUCER\ntopic: orders\n\{"id":1\}/,
+    );
+  });
+
   it('gives the lens and scripts the same data, before the next scan', async () => {
     folder.write({ 'App.java': listener, 'a.kafka': ownBlock });
     const scan = new FolderScan(folder.root, installedGrammars);
@@ -184,7 +193,7 @@ describe('TestMessageActions', () => {
   it('stores the schema and the options', async () => {
     const message = { ...order, valueFormat: 'avro', valueSchema: 'order.avsc', every: '3s', partition: 2 };
     await keep(message);
-    assert.deepEqual((await findPayloads()).saved?.[0]?.text, { ...message, keySchema: undefined });
+    assert.deepEqual((await findPayloads()).saved?.[0]?.text, message);
   });
 
   it('makes the path of a schema file relative', async () => {
