@@ -166,6 +166,18 @@ describe('LocalCluster', () => {
     );
   });
 
+  it('stores the baseline of a remote cluster until its address changes', async () => {
+    const profile = { id: 'staging', name: 'staging', bootstrapServers: ['staging.example:9092'] };
+    const baseline = listFileEntries({ topics: { orders: {} } });
+    await openWindow().project.setBaseline(profile, baseline);
+    const { project } = openWindow();
+    const moved = { ...profile, bootstrapServers: ['test.example:9092'] };
+    assert.deepEqual(
+      [profile, moved, undefined].map((other) => project.getBaseline(other)),
+      [baseline, {}, {}],
+    );
+  });
+
   it('keeps its ports after a reload if a start arrives during activation', async () => {
     const first = openWindow();
     await first.start();
