@@ -69,7 +69,8 @@ export function judgePartition(view: PartitionView, measurement: Measurement): V
 
 /** Judges waiting messages whose commit is not overdue. */
 function judgeBacklog(view: PartitionView, measurement: Measurement): Verdict {
-  const { advancedAt = -Infinity } = view.history;
+  const { share } = view.history;
+  const advancedAt = (share === undefined ? view.history.advancedAt : share.acknowledgedAt) ?? -Infinity;
   const growingSince = view.work?.rate?.growingSince;
   const status = 'reading';
   if (growingSince !== undefined)

@@ -7,6 +7,7 @@ import { CommitHistory } from './commitHistory.ts';
 import type { LateStart } from './groupProgress.ts';
 import type { Timeout } from './memberIndex.ts';
 import type { LoadRound } from './partitionLoads.ts';
+import { ShareProgress } from './shareProgress.ts';
 
 export type Consumer = Pick<MemberState, 'memberId' | 'clientId' | 'family'>;
 
@@ -70,6 +71,8 @@ export class PartitionHistory implements TopicPartition {
   /** The time at which the commit was last seen to advance. */
   advancedAt: number | undefined;
   previousAdvancedAt: number | undefined;
+  /** Set for a share group whose brokers report the lag. It then replaces `advancedAt`. */
+  share: ShareProgress | undefined;
   /** The time at which the commit was last seen to move back. Earlier deliveries are not retries. */
   rewoundAt = 0;
   /** The current owner, or the previous one. */
@@ -127,6 +130,11 @@ export class PartitionHistory implements TopicPartition {
     if (hadCommit && !hasAdvanced) this.rewoundAt = now;
     this.committed = committed;
     this.wait = undefined;
+  }
+
+  setShareLag(lag: number, end: number, now: number): void {
+    this.share ??= new ShareProgress();
+    this.share.update({ start: this.committed ?? 0, lag, end }, now);
   }
 
   /** The next start without a commit then counts as the group's first. */

@@ -227,6 +227,25 @@ describe('The lag of a partition', () => {
     assert.match(jump(scenario, 1), /^reading \? .*no leader/);
   });
 
+  it('is fine for a share group only after an acknowledgement, and not after an expired lock', () => {
+    const scenario = Object.assign(startRemote(10).commit(0), { kind: 'share' });
+    scenario.run(0);
+    const { cluster } = scenario;
+    const isFineAt = (offset: number, lag: number, end: number): boolean | undefined => {
+      cluster.now += 600_000;
+      setRange(scenario, 0, end);
+      cluster.groups = cluster.groups.map((group) => ({ ...group, offsets: [{ ...orders, offset, lag }] }));
+      return readGroups(cluster)[0]?.isFine;
+    };
+    assert.equal(isFineAt(0, 10, 10), false);
+    assert.equal(isFineAt(0, 6, 10), true, 'an acknowledgement changes only the lag');
+    assert.equal(isFineAt(4, 6, 10), false, 'an expired lock stores the start offset');
+    assert.equal(isFineAt(4, 8, 13), false, 'a message arrives between the two requests');
+    assert.equal(isFineAt(6, 12, 20), true, 'the group works while its lag grows');
+    assert.equal(isFineAt(0, 20, 20), false, 'the offsets are reset');
+    assert.equal(isFineAt(1, 28, 30), true, 'the group works after the reset');
+  });
+
   it('has no age without a timestamp, and no negative age', () => {
     const { now } = start(0).cluster;
     const progress = [now - 20_000, now + 1_000, -1].map((timestamp) =>
