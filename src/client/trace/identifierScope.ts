@@ -102,6 +102,12 @@ export function classifyName(path: readonly string[]): 'entity' | 'correlation' 
   return identifierName.exec(name)?.[1] === '' ? 'plain' : 'entity';
 }
 
+/** Returns one path for each identifier, such as `orderId` and `X-Order-Id`. Other fields are omitted. */
+export function selectIdentifiers(paths: readonly (readonly string[])[]): readonly (readonly string[])[] {
+  const byName = new Map(paths.map((path) => [toName(path), path]));
+  return [...byName].filter(([name]) => identifierName.test(name)).map(([, path]) => path);
+}
+
 function formatPath(path: readonly string[]): string {
   return path.filter((name) => !/^\d+$/.test(name)).join('.');
 }

@@ -21,6 +21,8 @@ export interface TraceRequest {
   readonly origin?: TraceOrigin | undefined;
   /** The topic of that message. With `orders`, a key also matches the field `orderId` in all topics. */
   readonly originTopic?: string | undefined;
+  /** For a key: the paths of that message's fields and headers that have the same value. */
+  readonly equalFields?: readonly (readonly string[])[] | undefined;
   /** Names or `*` patterns. By default, all topics are searched except internal topics and changelogs. */
   readonly topics?: readonly string[] | undefined;
 }

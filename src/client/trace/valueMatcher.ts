@@ -15,7 +15,7 @@ import { convertEnvelope, hasKey, listUnicodeForms } from '../../formats/message
 import { parseExactJson } from '../../formats/messages/json/json.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
-import { classifyName, IdentifierScope } from './identifierScope.ts';
+import { classifyName, IdentifierScope, selectIdentifiers } from './identifierScope.ts';
 import { parseTraceId } from './traceContext.ts';
 import type { TraceRequest } from './traceValue.ts';
 
@@ -36,6 +36,7 @@ type FieldTest = (field: unknown, path: Path) => boolean;
 type PartFilter = (path: readonly string[] | undefined) => boolean;
 
 const maxDepth = 64;
+const maxEqualFields = 10;
 
 /** Returns true for a value that is unlikely to occur by chance, such as a UUID or `ORD-20931`. */
 export function looksUnique(value: string): boolean {
@@ -50,6 +51,10 @@ export class ValueMatcher {
   /** The value in Unicode's composed form. It is undefined if the value has only one form. */
   readonly #composed: string | undefined;
   readonly #scope: IdentifierScope | undefined;
+  /** The matchers of the origin's ID fields that equal its key, such as the `orderId` of a payment. */
+  readonly #fieldMatchers: readonly ValueMatcher[];
+  /** True if several IDs of the origin equal its key, so some of them can be a coincidence. */
+  readonly #isAmbiguous: boolean;
 
   constructor(request: TraceRequest) {
     const traceId = parseTraceId(request.value);
@@ -59,15 +64,36 @@ export class ValueMatcher {
     if (listUnicodeForms(this.value).length > 1) this.#composed = this.value.normalize();
     const matchesAnywhere = request.origin === undefined || looksUnique(request.value);
     this.#scope = matchesAnywhere ? undefined : new IdentifierScope(request);
+    const { equalFields = [], ...rest } = request;
+    const identifiers = selectIdentifiers(equalFields);
+    this.#isAmbiguous = identifiers.length > 1;
+    this.#fieldMatchers = identifiers
+      .filter((path) => !this.#isInScope(request.originTopic ?? '', path))
+      .slice(0, maxEqualFields)
+      .map((path) => new ValueMatcher({ ...rest, origin: { kind: 'field', path } }));
   }
 
   /** Returns the first part that matches, such as `key`, `header traceparent` or `value.id`. */
   match(record: StoredRecord): string | undefined {
-    return this.#findMatch(record, (path) => this.#isInScope(record.topic, path));
+    const matchers = [this, ...this.#fieldMatchers];
+    return this.#findMatch(record, (path) => matchers.some((item) => item.#isInScope(record.topic, path)));
   }
 
   /** @param record a message that matches */
   relate(record: StoredRecord): Relation {
+    if (this.#fieldMatchers.length === 0) return this.#relateToOrigin(record);
+    const matchesKey = this.#findMatch(record, (path) => this.#isInScope(record.topic, path)) !== undefined;
+    const own = matchesKey ? this.#relateToOrigin(record) : 'other';
+    if (own === 'same' || own === 'contradicting') return own;
+    const relations = this.#fieldMatchers
+      .filter((matcher) => matcher.match(record) !== undefined)
+      .map((matcher) => matcher.relate(record));
+    const isCertain = relations.some((relation) => relation === 'same' || relation === 'named');
+    if (isCertain && !this.#isAmbiguous) return 'same';
+    return own === 'other' && relations.some((relation) => relation !== 'other') ? 'possible' : own;
+  }
+
+  #relateToOrigin(record: StoredRecord): Relation {
     const scope = this.#scope;
     if (scope === undefined) return 'same';
     const { topic } = record;

@@ -208,3 +208,24 @@ describe('a trace of a number that several entities share', () => {
     );
   });
 });
+
+describe('a trace of a key that equals a field of its message', () => {
+  const messages: readonly Message[] = [
+    { topic: 'orders', value: { orderId: 13 } },
+    { topic: 'orders', value: { orderId: 14, quantity: 13 } },
+    { topic: 'customers', key: '13', value: { name: 'Ann' } },
+  ];
+  const listSteps = (...names: readonly string[]) =>
+    trace({ ...byKey('payments'), equalFields: names.map((name) => ['value', name]) }, messages).map(
+      ({ record, isPossiblyUnrelated }) => `${record.offset}${isPossiblyUnrelated ? '?' : ''}`,
+    );
+
+  it('also lists the matches of an ID field, but not those of another field', () => {
+    assert.deepEqual(listSteps('orderId', 'order_id', 'quantity'), ['0', '2?']);
+    assert.deepEqual(listSteps('quantity'), ['2?']);
+  });
+
+  it('marks these matches if several IDs have the value', () => {
+    assert.deepEqual(listSteps('orderId', 'paymentId'), ['0?', '2?']);
+  });
+});

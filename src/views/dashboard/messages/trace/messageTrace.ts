@@ -14,7 +14,7 @@ import type { ClusterControl } from '../../../../services/clusters/embedded/clus
 import type { DashboardFrame } from '../../viewSession.ts';
 import type { InspectedSides, TopicSchemas } from '../messagesDecoder.ts';
 import { toRecordRow } from '../recordViews.ts';
-import { findFields, type TraceField } from './traceFields.ts';
+import { addEqualFields, findFields, type TraceField } from './traceFields.ts';
 import type { TraceState } from './traceProtocol.ts';
 
 export interface TraceDialogs {
@@ -75,10 +75,12 @@ export class MessageTrace {
     names: TraceField['names'] | null,
   ): Promise<TraceField | undefined> {
     const offered = findFields(record, inspected, names, 'trace');
-    if (names !== null && offered.length > 0) return offered[0];
-    if (offered.length > 0) return await this.#deps.traceDialogs.pickField(offered, 'trace');
-    this.#frame.post({ type: 'recordsResult', result: { kind: 'untraceable' } });
-    return undefined;
+    if (offered.length === 0) {
+      this.#frame.post({ type: 'recordsResult', result: { kind: 'untraceable' } });
+      return undefined;
+    }
+    const field = names === null ? await this.#deps.traceDialogs.pickField(offered, 'trace') : offered[0];
+    return field && addEqualFields(field, record, inspected);
   }
 
   /** Replaces the current trace, and resolves when the search has ended. A failure is shown in the trace. */
@@ -97,7 +99,7 @@ export class MessageTrace {
       error: null,
     };
     this.#run = run;
-    const request = { value: field.value, origin: field.origin, originTopic };
+    const request = { value: field.value, origin: field.origin, originTopic, equalFields: field.equalFields };
     await this.#search(run, (controls) =>
       traceValue(service, request, {
         ...controls,

@@ -1,5 +1,9 @@
 /** Lists the values of a message that can be traced: its key, its headers and its JSON fields. */
-import { maxTraceValueLength, type TraceOrigin } from '../../../../client/trace/traceValue.ts';
+import {
+  maxTraceValueLength,
+  type TraceOrigin,
+  type TraceRequest,
+} from '../../../../client/trace/traceValue.ts';
 import { asBuffer, decodeUtf8, isReadableText } from '../../../../formats/messages/bytes.ts';
 import { type DecodedPayload, decodedText } from '../../../../formats/messages/decoded.ts';
 import { formatFieldPath } from '../../../../formats/messages/filter/fieldPath.ts';
@@ -16,6 +20,7 @@ export interface TraceField {
   readonly label: string;
   readonly value: string;
   readonly origin: TraceOrigin;
+  readonly equalFields?: TraceRequest['equalFields'];
 }
 
 const maxOfferedFields = 500;
@@ -41,6 +46,17 @@ export function findFields(
       return [field];
   }
   return offered.sort((a, b) => Number(isContextHeader(a)) - Number(isContextHeader(b)));
+}
+
+/** Adds the fields and headers that have the same value as a key. */
+export function addEqualFields(key: TraceField, record: StoredRecord, inspected: InspectedSides): TraceField {
+  if (key.origin.kind !== 'key') return key;
+  const equalFields: (readonly string[])[] = [];
+  for (const { origin, value } of unwrapFields(record, listFields(record, inspected))) {
+    if (value !== key.value || origin.kind === 'key') continue;
+    equalFields.push(origin.kind === 'field' ? origin.path : [origin.name]);
+  }
+  return { ...key, equalFields };
 }
 
 /** These headers identify Debezium's task instead of the message, so they are offered last. */

@@ -44,6 +44,17 @@ describe('MessageTrace', () => {
     assert.deepEqual([trace()?.isRunning, trace()?.scanned, trace()?.isIncomplete], [false, 5, false]);
   });
 
+  it("finds the order of a payment whose key equals the payment's orderId", async () => {
+    await page.createTopics('payments');
+    await page.cluster.add([
+      record(0, { topic: 'payments', timestamp: 140, key: '13', value: { orderId: 13 } }),
+    ]);
+    await page.read('payments');
+    await page.send({ type: 'startTrace', position: { ...position, topic: 'payments' }, names: ['key'] });
+    const step = trace()?.steps.find(({ record }) => record.topic === 'stock-orders');
+    assert.deepEqual([step?.matchedIn, step?.isPossiblyUnrelated], ['value.orderId', false]);
+  });
+
   it('prompts for the field if the request names none', async () => {
     await page.send({ type: 'startTrace', position, names: null });
     assert.deepEqual([trace()?.field, trace()?.value], ['value.id', '13']);
