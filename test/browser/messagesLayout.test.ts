@@ -76,6 +76,22 @@ describe('the layout of the Messages view', function () {
     assert.match(await page.locator('.histo .cap').getByText(/^List/).innerText(), /^List spans /);
   });
 
+  it('includes a timestamp outside the chart in that span', async () => {
+    const { page, client } = cluster;
+    await client.createTopic({ name: 'imports', partitions: 1, replicationFactor: 1 });
+    const now = Date.now();
+    const ages = [10 * 86_400_000, ...Array.from({ length: 300 }, (_, index) => (299 - index) * 1_000)];
+    await client.produce(
+      ages.map((age) => ({ topic: 'imports', value: Buffer.from('a'), timestamp: now - age })),
+    );
+    await page.goto(new URL('#/messages?topic=imports&from=earliest', page.url()).href);
+    await page
+      .locator('.histo .cap')
+      .getByText(/^List spans 10(\.0)? d$/)
+      .waitFor({ state: 'attached' });
+    await page.goto(new URL(address, page.url()).href);
+  });
+
   it('keeps the options of the menu visible while they are set', async () => {
     const { page } = cluster;
     await page.goto(new URL(address, page.url()).href);

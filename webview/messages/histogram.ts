@@ -55,7 +55,7 @@ export function renderHistogram(input: HistogramInput): TemplateResult {
     <div class="cap">
       <b>${l10n.t('Messages per {0}', formatBucketWidth(stepMs))}</b>
       <span title=${l10n.t('Estimated from offsets. If timestamps are out of order, the chart can show false gaps and bursts.')}>${pendingRange === null ? l10n.t('Estimate') : l10n.t('about {0}', numbers.count(selectedCount))}</span>
-      ${brush === undefined ? nothing : html`<span>${formatBrushLength(input, brush)}</span>`}
+      ${brush === undefined ? nothing : html`<span>${formatBrushLength(input)}</span>`}
     </div>
     <div class="plot" @pointerdown=${(event: PointerEvent) => startDrag(event, histogram)}>
       <svg viewBox="0 0 ${counts.length} 100" preserveAspectRatio="none" aria-hidden="true">
@@ -91,14 +91,12 @@ function getShownBrush({ histogram, records, pendingRange, query }: HistogramInp
   return rangeToBrush(histogram, { from: records.span.from, until });
 }
 
-function formatBrushLength(
-  { histogram, pendingRange, records, numbers }: HistogramInput,
-  brush: Brush,
-): string {
-  const { from, until } = pendingRange ?? records.span ?? brushToRange(histogram, brush);
+/** Returns the length of the range that the user is selecting, or else that of the listed timestamps. */
+function formatBrushLength({ histogram, pendingRange, records: { span }, numbers }: HistogramInput): string {
+  if (pendingRange === null)
+    return span === null ? '' : l10n.t('List spans {0}', numbers.age(span.until - span.from));
   const end = histogram.from + histogram.counts.length * histogram.stepMs;
-  const length = numbers.age(Math.min(until, end) - Math.max(from, histogram.from));
-  return l10n.t('List spans {0}', length);
+  return numbers.age(Math.min(pendingRange.until, end) - Math.max(pendingRange.from, histogram.from));
 }
 
 function renderBrush(
