@@ -116,7 +116,7 @@ export function showsCopiedMessage(): boolean {
 export function acceptSuggestion(): void {
   rememberInput(getSuggestedFields());
   state.editedFields.value = new Set();
-  const { deadLetterId: _previous, ...draft } = state.draft.value;
+  const { deadLetter: _previous, ...draft } = state.draft.value;
   state.draft.value = { ...draft, copies: 1, tombstone: false };
   applySuggestion();
 }

@@ -8,7 +8,7 @@ import { type SuggestedIds, withSuggestedIds } from './suggestedIds.ts';
 /** Returns the saved form. Missing or invalid fields get their value from `fallback`, or are left empty. */
 export function parseDraft(saved: unknown, fallback: Draft): Draft {
   const draft = asFields(saved);
-  const { partition, copies, headers, tombstone, keySchema, valueSchema, deadLetterId } = draft;
+  const { partition, copies, headers, tombstone, keySchema, valueSchema } = draft;
   const parsed: Draft = {
     topic: stringOr(draft.topic, fallback.topic),
     key: stringOr(draft.key, fallback.key),
@@ -23,7 +23,7 @@ export function parseDraft(saved: unknown, fallback: Draft): Draft {
       : fallback.headers,
     partition: isCount(partition, 0) ? partition : null,
     ...parseOriginal(draft.original),
-    ...(typeof deadLetterId === 'string' && { deadLetterId }),
+    ...parseDeadLetter(draft.deadLetter),
     copies: isCount(copies, 1) ? copies : fallback.copies,
     keyFormat: stringOr(draft.keyFormat, ''),
     valueFormat: stringOr(draft.valueFormat, ''),
@@ -41,6 +41,13 @@ function parseOriginal(saved: unknown): Pick<Draft, 'original'> {
   const { topic, key, keyFormat, partition } = asFields(saved);
   if (typeof topic !== 'string' || typeof key !== 'string' || !isCount(partition, 0)) return {};
   return { original: { topic, key, keyFormat: stringOr(keyFormat, ''), partition } };
+}
+
+function parseDeadLetter(saved: unknown): Pick<Draft, 'deadLetter'> {
+  const { sourceId, topic, partition, offset, timestamp, target } = asFields(saved);
+  if (typeof sourceId !== 'string' || typeof topic !== 'string' || typeof target !== 'string') return {};
+  if (!isCount(partition, 0) || !isCount(offset, 0) || typeof timestamp !== 'number') return {};
+  return { deadLetter: { sourceId, topic, partition, offset, timestamp, target } };
 }
 
 export function parseListener(saved: unknown): typeof lastListener.value {

@@ -140,7 +140,7 @@ function loadEdits(matches: (type: TopicType) => boolean): void {
 
 function setMessage(source: Draft): void {
   const { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers, suggestedIds = [] } = source;
-  const { original: _previous, deadLetterId: _id, ...draft } = state.draft.value;
+  const { original: _previous, deadLetter: _letter, ...draft } = state.draft.value;
   const { tombstone, original } = source;
   const fields = { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers, tombstone };
   state.draft.value = withSuggestedIds({ ...draft, ...fields, ...(original && { original }) }, suggestedIds);

@@ -74,6 +74,7 @@ describe('sending dead letters back', () => {
         l10n: englishLocalizer,
         checkWritable: () => true,
         chooseTopic: async () => assert.fail('every message names its original topic'),
+        confirmPossiblySent: async () => assert.fail('no message is marked'),
         confirmSendBack: async (plan) => {
           plans.push(plan);
           return { keepsError: false };

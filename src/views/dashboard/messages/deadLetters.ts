@@ -1,12 +1,11 @@
 /** Sends dead letters back to their original topics, and marks those that were sent. */
 
-import { randomUUID } from 'node:crypto';
 import type { Disposable } from '../../../base/async/disposable.ts';
 import type { UntypedStorage } from '../../../base/storedData/stateStorage.ts';
-import type { ClusterInfo } from '../../../client/model.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { PublishHistory } from '../publish/publishHistory.ts';
 import type { PublishResult } from '../publish/publishProtocol.ts';
+import type { Draft } from '../publish/publishRequests.ts';
 import type { DashboardFrame } from '../viewSession.ts';
 import { createTargetFinder } from './createTargetFinder.ts';
 import type { DeliveryDependencies } from './deliveries/deliveryWatcher.ts';
@@ -26,8 +25,6 @@ export class DeadLetters {
   readonly #live: DeadLetterDependencies['live'];
   readonly #marks: SentMarks;
   readonly #subscription: Disposable;
-  /** The dead letter that Edit and resend has last put into the form. */
-  #edited: { id: string; record: StoredRecord; target: string; cluster: ClusterInfo | undefined } | undefined;
 
   constructor(
     frame: DashboardFrame,
@@ -72,18 +69,23 @@ export class DeadLetters {
     this.#frame.notifyActivity();
   }
 
-  /** Returns the `deadLetterId` for the draft. */
-  startEdit(record: StoredRecord, target: string): string {
-    this.#edited = { id: randomUUID(), record, target, cluster: this.#frame.cluster };
-    return this.#edited.id;
+  /** Returns the position that a draft stores, so that it can mark the dead letter after a reload. */
+  toDraftSource({ topic, partition, offset, timestamp }: StoredRecord, target: string): Draft['deadLetter'] {
+    return { sourceId: this.#getSourceId(topic), topic, partition, offset, timestamp, target };
   }
 
-  /** Marks the edited dead letter once its draft has reached the original topic. */
+  /** The mark is uncertain, because the user can have typed another message over the dead letter. */
   #markResent({ draft, topic, partitions }: PublishResult): void {
-    const edited = this.#edited;
-    if (edited?.cluster === undefined || edited.id !== draft?.deadLetterId) return;
-    if (topic === edited.target && partitions.length > 0)
-      this.#marks.set(edited.cluster, [edited.record], 'sent');
+    const { cluster } = this.#frame;
+    const letter = draft?.deadLetter;
+    if (cluster === undefined || letter?.target !== topic || partitions.length === 0) return;
+    if (letter.sourceId === this.#getSourceId(letter.topic) && this.createSentCheck()(letter) === undefined)
+      this.#marks.set(cluster, [letter], 'possiblySent');
+  }
+
+  #getSourceId(topic: string): string {
+    const { cluster } = this.#frame;
+    return `${cluster?.clusterId} ${cluster?.topics.find(({ name }) => name === topic)?.id}`;
   }
 
   /** Returns a function that checks whether a message was sent back. */

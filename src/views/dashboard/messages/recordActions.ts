@@ -111,7 +111,7 @@ export class RecordActions {
         valueFormat: text.valueFormat || (text.value && 'string'),
       };
     let draft: Draft = { ...text, copies: 1, stopAfter: null };
-    if (topic !== undefined) draft = { ...draft, deadLetterId: deadLetters.startEdit(record, topic) };
+    if (topic !== undefined) draft = { ...draft, deadLetter: deadLetters.toDraftSource(record, topic) };
     if (topic === undefined && record.key !== null && (await this.#isCompacted(record.topic))) {
       const { key, keyFormat } = text;
       draft = { ...draft, original: { topic: record.topic, key, keyFormat, partition: record.partition } };

@@ -42,7 +42,7 @@ export interface SendBackPlan {
    */
   readonly alreadySentCount: number;
   readonly isResend: boolean;
-  /** True if some selected messages belong to a send whose result is unknown. */
+  /** True if possibly sent messages are skipped, or if only such messages are sent. */
   readonly hasPossiblySent: boolean;
   /** True if the list contains only part of its topic. */
   readonly isPartial: boolean;
@@ -66,6 +66,8 @@ export interface SendBackDialogs {
    * messages, or undefined to cancel everything.
    */
   chooseTopic(count: number, total: number, topics: readonly string[]): Promise<string | null | undefined>;
+  /** Returns true to send the possibly sent messages too, false to skip them, or undefined to cancel. */
+  confirmPossiblySent(count: number): Promise<boolean | undefined>;
   /** Returns undefined if the user cancels. */
   confirmSendBack(plan: SendBackPlan): Promise<{ readonly keepsError: boolean } | undefined>;
   /** Runs the work with a cancellable progress notification. */
@@ -98,7 +100,11 @@ export async function sendBack(
   const unsent = listMarked(selection, undefined);
   const possiblySent = listMarked(selection, 'possiblySent');
   const isResend = unsent.length === 0;
-  const recordsToSend = byAge([unsent, possiblySent].find(({ length }) => length > 0) ?? records);
+  const isMixed = !isResend && possiblySent.length > 0;
+  const sendsPossiblySent = isMixed ? await dialogs.confirmPossiblySent(possiblySent.length) : true;
+  if (sendsPossiblySent === undefined) return;
+  const candidates = sendsPossiblySent ? [...unsent, ...possiblySent] : unsent;
+  const recordsToSend = byAge(candidates.length > 0 ? candidates : records);
   const cluster = await service.metadata();
   const topics = cluster.topics.filter(isUserTopic).map(({ name }) => name);
   const findTarget = createTargetFinder(topics, selection.groupIds ?? []);
@@ -119,7 +125,7 @@ export async function sendBack(
     unknownOriginCount: fallbackTopic === null ? unknownOrigin.length : 0,
     alreadySentCount: records.length - recordsToSend.length,
     isResend,
-    hasPossiblySent: possiblySent.length > 0,
+    hasPossiblySent: isMixed ? !sendsPossiblySent : possiblySent.length > 0,
     isPartial,
     hasErrorHeaders: existingRoutes.some((route) =>
       route.records.some(({ headers }) => listFailureHeaders(headers).length > 0),

@@ -8,7 +8,10 @@ import type { StoredRecord } from '../../../formats/messages/message.ts';
 
 export type MarkedRecord = Pick<StoredRecord, 'topic' | 'partition' | 'offset' | 'timestamp'>;
 
-/** A message is `possiblySent` from the start of its send until the broker has acknowledged it. */
+/**
+ * A message is `possiblySent` from the start of its send until the broker has acknowledged it, and after a
+ * draft that was made from it has been published.
+ */
 export type SentMark = 'sent' | 'possiblySent';
 
 /** After a snapshot is restored, newer messages reuse the offsets. `maxTimestamp` excludes them. */

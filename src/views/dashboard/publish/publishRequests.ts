@@ -72,8 +72,18 @@ const draft = z
     original: z.optional(
       z.object({ topic: resourceName, key, keyFormat: format, partition: integer(0, draftLimits.partition) }),
     ),
-    /** Identifies the dead letter from which the draft was made. */
-    deadLetterId: z.optional(sendId),
+    /** The dead letter from which the draft was made, and the topic to which it returns. */
+    deadLetter: z.optional(
+      z.object({
+        /** Identifies the cluster and the topic, because a recreated topic has other messages. */
+        sourceId: format,
+        topic: resourceName,
+        partition: integer(0, draftLimits.partition),
+        offset: integer(0),
+        timestamp: z.number(),
+        target: resourceName,
+      }),
+    ),
     /** The number of records that one click on Publish sends. Templates are expanded for each of them. */
     copies: integer(1, draftLimits.copies),
     /** The IDs that a suggestion filled in. Only these get new values, while they are unchanged. */

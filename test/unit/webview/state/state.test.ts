@@ -192,6 +192,13 @@ describe('saved state', () => {
     assert.deepEqual(parseDraft(JSON.parse(JSON.stringify(draft)), publishing.initialDraft), draft);
   });
 
+  it("restores the position of a draft's dead letter, unless it is incomplete", () => {
+    const position = { topic: 'orders-dlt', partition: 0, offset: 7, timestamp: 1_000 };
+    const deadLetter = { ...position, sourceId: 'cluster topic', target: 'orders' };
+    assert.deepEqual(parseDraft({ deadLetter }, publishing.initialDraft).deadLetter, deadLetter);
+    assert.equal(parseDraft({ deadLetter: position }, publishing.initialDraft).deadLetter, undefined);
+  });
+
   it('replaces invalid fields with defaults', () => {
     assert.deepEqual(parseDraft(undefined, publishing.initialDraft), publishing.initialDraft);
     const invalid = { topic: 3, headers: [null, { key: 'a' }], copies: -1, partition: 'x' };

@@ -18,6 +18,7 @@ export function createSendBackDialogs(
     l10n,
     checkWritable,
     chooseTopic: (count, total, topics) => chooseTopic(host, count, total, topics),
+    confirmPossiblySent: (count) => confirmPossiblySent(host, count),
     confirmSendBack: (plan) => confirmSendBack(host, plan),
     withProgress: (count, work) =>
       host.withProgress(l10n.t('Sending back'), (signal, progress) =>
@@ -45,6 +46,18 @@ function chooseTopic(
       l10n.count(total),
     ),
   });
+}
+
+async function confirmPossiblySent(host: HostDialogs, count: number): Promise<boolean | undefined> {
+  const { l10n } = host;
+  const includeLabel = l10n.t('Include Them');
+  const choice = await host.confirm({
+    severity: 'info',
+    message: l10n.t('Some messages may have been sent back already. Include them?'),
+    detail: l10n.t('Possibly sent back: {0}. Their consumers may receive them twice.', l10n.count(count)),
+    actions: [includeLabel, l10n.t('Skip Them')],
+  });
+  return choice === undefined ? undefined : choice === includeLabel;
 }
 
 async function confirmSendBack(

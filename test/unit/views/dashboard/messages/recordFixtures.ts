@@ -10,6 +10,7 @@ export const noDialogs: SendBackDialogs = {
   l10n: englishLocalizer,
   checkWritable: () => false,
   chooseTopic: async () => undefined,
+  confirmPossiblySent: async () => undefined,
   confirmSendBack: async () => undefined,
   withProgress: (_count, work) => work(AbortSignal.abort(), () => undefined),
   showResults: () => undefined,

@@ -75,6 +75,7 @@ describe('sending dead letters back', () => {
       l10n: englishLocalizer,
       checkWritable: () => true,
       chooseTopic: async () => null,
+      confirmPossiblySent: async () => false,
       confirmSendBack: async (plan) => {
         plans.push(plan);
         return { keepsError: false };
@@ -277,7 +278,7 @@ describe('sending dead letters back', () => {
     assert.deepEqual([marked, markedOffsets('possiblySent')], [[2, 1, 0], []]);
   });
 
-  it('marks an edited dead letter only when its draft has reached the original topic', async () => {
+  it('marks an edited dead letter as possibly sent when its draft has reached the original topic', async () => {
     await session.receive({ type: 'resendRecord', position: { topic, partition: 0, offset: 1 } });
     const draft = posted.find((message) => message.type === 'draft')?.draft ?? assert.fail();
     const publish = async (changes: Partial<PublishResult>) => {
@@ -285,12 +286,32 @@ describe('sending dead letters back', () => {
       const result = { id: 'send', topic: 'payments', draft, partitions, ...changes } as PublishResult;
       publishHistory.add(cluster.connection.service.profile, result);
       await session.receive({ type: 'recordsWindow', first: 0, count: 100 });
-      return markedOffsets();
+      return markedOffsets('possiblySent');
     };
     assert.deepEqual(await publish({ partitions: [] }), []);
     assert.deepEqual(await publish({ topic: 'orders' }), []);
-    assert.deepEqual(await publish({ draft: { ...draft, deadLetterId: 'other' } }), []);
+    const deadLetter = draft.deadLetter ?? assert.fail();
+    const recreated = { ...deadLetter, sourceId: 'other' };
+    assert.deepEqual(await publish({ draft: { ...draft, deadLetter: recreated } }), []);
     assert.deepEqual(await publish({}), [1]);
+    // The session has not made this draft, as after a reload.
+    const restored = { ...draft, deadLetter: { ...deadLetter, offset: 2, timestamp: record(2).timestamp } };
+    assert.deepEqual(await publish({ draft: restored }), [2, 1]);
+    await sendBack(1);
+    assert.deepEqual([plans[0]?.hasPossiblySent, arrived()], [true, ['payments order-1']]);
+    assert.deepEqual([await publish({}), markedOffsets()], [[2], [1]]);
+  });
+
+  it('prompts for the possibly sent messages of a selection that also has unsent ones', async () => {
+    failingIndex = 0;
+    await sendBack(1);
+    failingIndex = undefined;
+    dialogs.confirmPossiblySent = async () => undefined;
+    await sendBack();
+    assert.deepEqual(arrived(), []);
+    dialogs.confirmPossiblySent = async (count) => count === 1;
+    await sendBack();
+    assert.deepEqual(arrived(), ['orders order-0', 'orders order-2', 'payments order-1']);
   });
 
   it('sends nothing if the cluster is read-only or the user declines', async () => {

@@ -157,6 +157,16 @@ describe('the dialogs of Send Back', () => {
     assert.equal(await dialogs(new ScriptedHost()).chooseTopic(1, 2, ['orders']), undefined);
   });
 
+  it('can include or skip the possibly sent messages, or cancel', async () => {
+    const { confirmPossiblySent } = dialogs(new ScriptedHost('Include Them', 'Skip Them'));
+    const choices = [
+      await confirmPossiblySent(2),
+      await confirmPossiblySent(2),
+      await confirmPossiblySent(2),
+    ];
+    assert.deepEqual(choices, [true, false, undefined]);
+  });
+
   it('confirms the routes, and can keep the error headers', async () => {
     const host = new ScriptedHost('Send Back, Keep Error Headers');
     assert.deepEqual(await dialogs(host).confirmSendBack(plan), { keepsError: true });
