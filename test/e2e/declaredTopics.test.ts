@@ -115,14 +115,20 @@ describe('a project with a cluster file', function () {
   it('offers Apply during the run of a file, for a topic that a variable names', async () => {
     const topic = toTopic('voucher');
     const consumer = 'CONSUMER check\ntopic: {{target}}\n-- @expect: value.id == "a"\n';
-    editor.writeFile('voucher.kafka', `@target = ${topic}\n\n${toBlock('{{target}}')}\n###\n\n${consumer}`);
+    editor.writeFile(
+      'voucher.kafka',
+      `-- @var target = ${topic}\n\n${toBlock('{{target}}')}\n###\n\n${consumer}`,
+    );
     change({
       topics: { [topic]: { partitions: 1 } },
       schemas: { ...content.schemas, [`${topic}-value`]: 'item.avsc' },
     });
     await openFile(editor.page, 'voucher.kafka');
-    await lens('Run file').click();
+    await editor.page.locator('.testing-run-glyph').first().waitFor();
+    await runCommand(editor.page, 'Test: Run Tests in Current File');
     assert.match(await closeDialog(editor.page, 'Apply'), /declares the topic .*voucher/);
+    // A read would create the topic.
+    await waitForEqual(async () => (await openRegistry().versions(`${topic}-value`)).length, 1);
     await waitForEqual(async () => (await new RawClient(editor.port).read(topic)).length, 1);
     await assertAvro(topic);
     await openEddy(editor.page);
