@@ -37,6 +37,7 @@ export function parseClusterOptions(options: ClusterOptions, file: ClusterFile =
     defaultReplicationFactor,
     memoryLimitMebibytes: memoryLimit,
     diskLimitMebibytes: diskLimit,
+    startedBy: 'package',
     configs: options.configs,
     topics: Object.entries(topics).map(([name, topic]) => ({ ...topic, name })),
     security: toListenerSecurity(options),

@@ -53,7 +53,9 @@ describe("the dashboard's header", () => {
         await client.produce([{ topic: 'clicks', value: Buffer.alloc(900_000) }]);
     }, /The cluster is full/);
     const banner = page.getByRole('alert').filter({ hasText: 'The cluster is full' });
-    await banner.getByText(/memory limit is 16 MiB\. The largest topic is clicks\. Delete topics/).waitFor();
+    await banner
+      .getByText(/memory limit is 16 MiB\. The largest topic is clicks\. Run "eddy topic purge"/)
+      .waitFor();
     await capture(page, 'header-full');
     await client.deleteTopics(['clicks']);
     await banner.waitFor({ state: 'detached' });

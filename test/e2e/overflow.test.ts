@@ -56,10 +56,11 @@ describe('a temporary cluster above its memory limit', function () {
   it('shows why it is full, in the side bar and the dashboard', async () => {
     const { code, stderr } = await editor.runCli(publishFile);
     assert.notEqual(code, 0);
-    assert.match(stderr, /Its disk limit is 160 MiB\. The largest topic is load\./);
+    assert.match(stderr, /Its disk limit is 160 MiB\. Replicas count once\. Together they use 4\d\d MiB\./);
+    assert.match(stderr, /The largest topic is load\. .* Set eddy\.cluster\.diskLimit\./);
     await row(/^Largest topic:/).waitFor();
     await runCommand(editor.page, 'Eddy: Open Dashboard');
-    await dashboardFrame(editor.page).getByText('The largest topic is load').waitFor();
+    await dashboardFrame(editor.page).getByText('The largest topic is load. Run Delete Messages.').waitFor();
   });
 
   it('has room again after a reset', async () => {

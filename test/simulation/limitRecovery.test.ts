@@ -95,7 +95,7 @@ for (const kind of limitKinds) {
 
     it('recovers when the topic is deleted', () => {
       const table = new CompactedTable(kind, 1);
-      assert.match(table.fill(), /delete topics/);
+      assert.match(table.fill(), /Or run "eddy topic delete"/);
       table.test.request(1, deleteTopicsApi, { topicNames: ['table'], topics: [], timeoutMs: 5_000 }, 5);
       table.test.advance(1_000);
       table.test.createTopic('table', [[1]]);
@@ -127,7 +127,7 @@ describe('a cluster that rejects writes', () => {
       'retention.ms': '-1',
     });
     const reason = table.fill();
-    assert.match(reason, /Delete topics or messages/);
+    assert.match(reason, /Run "eddy topic purge"/);
     assert.equal(table.remove(0), reason);
     const topics = [{ name: 'table', partitions: [{ partitionIndex: 0, offset: valueCapacity / 2 }] }];
     table.test.request(1, deleteRecordsApi, { topics, timeoutMs: 1_000 });

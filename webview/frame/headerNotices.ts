@@ -24,9 +24,10 @@ export function renderHeaderNotices(): readonly TemplateResult[] {
 /** Renders the cause and the remedies of a full cluster, for which the header has no room. */
 export function renderFullBanner(): readonly TemplateResult[] {
   const notices = state.notices.value.filter((notice) => notice.kind === 'full');
+  const reader = 'acquireVsCodeApi' in window ? 'editor' : 'cli';
   return notices.map(
     ({ full }) =>
-      html`<div class="full-cluster" role="alert">${icon('warning', 'warn')}<span>${describeFullCluster(full, l10n)}</span></div>`,
+      html`<div class="full-cluster" role="alert">${icon('warning', 'warn')}<span>${describeFullCluster(full, reader, l10n)}</span></div>`,
   );
 }
 

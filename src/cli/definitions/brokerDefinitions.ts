@@ -58,7 +58,7 @@ export const brokerDefinition = {
     }),
     'disk-limit': text(
       'MIB',
-      'limit for messages in files, where each replica is a further copy; 0 uses no files, without --data-dir',
+      'limit for the messages in files. Replicas count once, so three replicas need three times this space. With 0, a temporary cluster writes no files',
       { fallback: '10240' },
     ),
     flush: choice(

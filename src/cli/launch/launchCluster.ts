@@ -73,7 +73,7 @@ export function mergeArguments(
   explicit: ExplicitOptions,
 ): ServerOptions {
   try {
-    return mergeServerOptions(file?.content ?? {}, explicit);
+    return mergeServerOptions(file?.content ?? {}, { ...explicit, startedBy: 'cli' });
   } catch (error) {
     throw new UsageError(errorMessage(error));
   }

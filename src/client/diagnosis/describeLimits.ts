@@ -14,7 +14,7 @@ export async function describeLimits(service: Pick<ClusterService, 'eddy'>): Pro
 }
 
 function* listNotes({ full, lowFreeBytes }: MemoryStatus): Generator<string> {
-  if (full !== undefined) yield describeFullCluster(full);
+  if (full !== undefined) yield describeFullCluster(full, 'cli');
   else if (lowFreeBytes !== undefined)
     yield `The disk has only ${formatSize(lowFreeBytes)} free. When it is almost full, the cluster rejects writes.`;
 }

@@ -48,6 +48,7 @@ export class Cluster {
   readonly clusterId: string;
   /** Exposed for the host's status report. */
   readonly limit: ClusterLimit;
+  readonly memory: LogMemory;
   readonly hold: ClientHold;
   readonly #messageReset = new MessageReset();
   readonly #options: ClusterOptions;
@@ -71,6 +72,7 @@ export class Cluster {
     this.hold = new ClientHold(this.#timers, (event) => options.observer?.clientHeld?.(event));
     this.clusterId = options.clusterId ?? randomUuid(options.random);
     const { compression, random, memory = new LogMemory(), limits = noLimits } = options;
+    this.memory = memory;
     const topics = new StoredTopics(() => this.#nodes.values());
     const nodeCount = options.endpoints.length;
     const clocks = { now: () => this.#now, processingClockMs: options.processingClockMs };
@@ -215,7 +217,11 @@ export class Cluster {
    * Call it after `start`, and serve no clients in the meantime.
    */
   settle(done: (isSettled: boolean) => void): void {
-    settleLeaders(this, this.#timers, done);
+    settleLeaders(this, this.#timers, (isSettled) => {
+      // The last measurement can precede the opening of the disks.
+      this.limit.measure();
+      done(isSettled);
+    });
     this.#runUntilIdle();
   }
 

@@ -4,7 +4,7 @@
  * of `server/` that `editor/` may import.
  */
 
-import type { LimitUsage } from '../../base/kafka/limitStatus.ts';
+import type { FrontEnd, LimitUsage } from '../../base/kafka/limitStatus.ts';
 import type { PortDenial } from '../../base/process/describePortDenial.ts';
 import type { SaveSummary } from '../../base/storedData/saveSummary.ts';
 import type { Fault } from '../../formats/faults/fault.ts';
@@ -68,6 +68,8 @@ export interface ServerOptions {
   readonly memoryLimitMebibytes: number;
   /** The limit for the messages in files. Replicas count once. With 0, a temporary cluster uses no files. */
   readonly diskLimitMebibytes?: number | undefined;
+  /** The notice of a full cluster names the settings of this front end. */
+  readonly startedBy?: FrontEnd | undefined;
   /** If omitted, every local client can connect in plain text. */
   readonly security?: ListenerSecurity;
   /** The host name in Kafka's advertised.listeners. Defaults to 127.0.0.1. */

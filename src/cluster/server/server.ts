@@ -26,6 +26,7 @@ import { createEventLog, createObserver } from './events/createObserver.ts';
 import { MemoryMonitor } from './events/memoryMonitor.ts';
 import { reportMemory } from './events/reportMemory.ts';
 import { HoldSelector } from './holdSelector.ts';
+import { IdleCollector } from './idleCollector.ts';
 import { ClusterMonitor } from './monitor/clusterMonitor.ts';
 import { ClientSockets } from './network/clientSockets.ts';
 import {
@@ -74,6 +75,7 @@ export class KafkaServer {
   /** The callbacks of controlled shutdowns in progress, by node ID. */
   readonly #stopCallbacks = new Map<number, (() => void)[]>();
   readonly #memoryMonitor = new MemoryMonitor();
+  readonly #collector = new IdleCollector();
   readonly #observer: ClusterObserver;
   readonly #alarm = new Alarm(this.#clock, {
     onDue: () => this.#run(() => {}),
@@ -400,6 +402,7 @@ export class KafkaServer {
       if (active !== undefined) this.#eventLog.update(active.nodeId, active.image);
       this.#alarm.set(this.#cluster.nextDeadline(idleIntervalMs));
       reportMemory(this.#memoryMonitor, this.#cluster, this.#host, this.#clock.now());
+      this.#collector.update(this.#cluster.memory.heldBytes, this.#clock.now());
       this.#persistence?.startWriting();
     } catch (error) {
       this.#fail(error);

@@ -3,6 +3,7 @@
  * the command line.
  */
 
+import type { FrontEnd } from '../../base/kafka/limitStatus.ts';
 import type {
   AdditionalListener,
   ClusterEvent,
@@ -32,6 +33,7 @@ export interface ServerHost extends LimitBytes {
   /** If omitted, the cluster exists only in memory. */
   readonly storage?: StorageOptions;
   readonly origin?: DataOrigin;
+  readonly startedBy?: FrontEnd | undefined;
   readonly hasSeedFiles?: boolean | undefined;
   /** The initial data of an in-memory cluster. */
   readonly disks?: InitialDisks | undefined;

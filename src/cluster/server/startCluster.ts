@@ -130,6 +130,7 @@ async function startServer(options: ServerOptions, host: StartClusterHost): Prom
     disabledRules: options.disabledRules,
     processLookup: options.processLookup ?? true,
     hasSeedFiles: options.hasSeedFiles,
+    startedBy: options.startedBy,
     origin: { isTemporary: options.storage === undefined, clusterFile: options.clusterFile },
     ...host,
   };

@@ -39,7 +39,7 @@ function toLimitOptions(
   persistence: Persistence | undefined,
   writer: OverflowWriter | undefined,
 ): LimitOptions {
-  const { memoryLimitBytes, diskLimitBytes } = host;
+  const { memoryLimitBytes, diskLimitBytes, startedBy } = host;
   const disk = {
     limitBytes: diskLimitBytes,
     readFreeBytes(): number | undefined {
@@ -51,8 +51,8 @@ function toLimitOptions(
       }
     },
   };
-  if (persistence !== undefined) return { memoryLimitBytes: undefined, disk };
-  return { memoryLimitBytes, disk, overflow: writer?.overflow };
+  if (persistence !== undefined) return { memoryLimitBytes: undefined, disk, startedBy };
+  return { memoryLimitBytes, disk, overflow: writer?.overflow, startedBy };
 }
 
 export function toMonitorOptions(

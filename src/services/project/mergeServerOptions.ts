@@ -21,6 +21,7 @@ export interface ExplicitOptions extends Pick<ServerOptions, PassedOption> {
   readonly defaultReplicationFactor?: number | undefined;
   readonly memoryLimitMebibytes?: number | undefined;
   readonly diskLimitMebibytes?: number | undefined;
+  readonly startedBy?: ServerOptions['startedBy'];
   readonly security?: ListenerSecurity | undefined;
   readonly configs?: ConfigValues | undefined;
   readonly topics?: readonly ExplicitTopic[] | undefined;

@@ -6,10 +6,10 @@ import type { TreeNode } from './tree.ts';
 
 export function limitNodes(status: LimitStatus | undefined, l10n: Localizer): readonly TreeNode[] {
   if (status?.full === undefined) return [];
-  const tooltip = describeFullCluster(status.full, l10n);
+  const tooltip = describeFullCluster(status.full, 'editor', l10n);
   // In a sentence, the row would cut off most names.
   const nameTopic = (name: string): readonly string[] => [l10n.t('Largest topic:'), name];
-  const children = listFullDetails(status.full, l10n, nameTopic).map(
+  const children = listFullDetails(status.full, 'editor', l10n, nameTopic).map(
     (label): TreeNode => ({
       id: `limit/${label}`,
       target: {},

@@ -4,6 +4,7 @@
  */
 import {
   describeFullCluster,
+  type FrontEnd,
   type FullCause,
   type FullCluster,
   type LimitUsage,
@@ -26,6 +27,7 @@ export interface LimitOptions {
   readonly disk?: DiskLimit | undefined;
   /** Set for a temporary cluster that may use files. */
   readonly overflow?: Overflow | undefined;
+  readonly startedBy?: FrontEnd | undefined;
 }
 
 export interface LimitHost {
@@ -110,6 +112,11 @@ export class ClusterLimit {
     return undefined;
   }
 
+  /** Measures the files immediately, instead of within a second. */
+  measure(): void {
+    this.#disk.measure(this.#host.now());
+  }
+
   /** Called after a deletion of messages, so that the next write can use their room. */
   onMessagesRemoved(): void {
     this.#nextReclaimMs = Number.NEGATIVE_INFINITY;
@@ -127,11 +134,16 @@ export class ClusterLimit {
       this.#tombstoneReserve.refill();
       return undefined;
     }
-    if (this.#replaceOldMessages(leader)) return undefined;
-    if (!hasOnlyTombstones(records, leader.log)) return describeFullCluster(this.#full);
+    if (this.#isAtOwnLimit() && this.#replaceOldMessages(leader)) return undefined;
+    if (!hasOnlyTombstones(records, leader.log)) return describeFullCluster(this.#full, this.#full.startedBy);
     const { heldBytes, overflow } = this.usage;
     if (this.#tombstoneReserve.take(records.length, heldBytes + (overflow?.heldBytes ?? 0))) return undefined;
     return 'The cluster is full, and so is its reserve for tombstones. Retry after compaction has freed space, or delete topics.';
+  }
+
+  /** Returns false if the disk is the cause. Only Eddy's own limits may be exceeded. */
+  #isAtOwnLimit(): boolean {
+    return 'limitBytes' in this.#findCause();
   }
 
   /**
@@ -169,15 +181,22 @@ export class ClusterLimit {
 
   #describeFull(): FullCluster {
     const isTemporary = this.#options.memoryLimitBytes !== undefined;
-    return { cause: this.#findCause(), largestTopic: findLargestTopic(this.topics), isTemporary };
+    const { messageBytes, fileBytes } = this.#disk;
+    return {
+      cause: this.#findCause(),
+      largestTopic: findLargestTopic(this.topics),
+      isTemporary,
+      startedBy: this.#options.startedBy,
+      replicatedBytes: fileBytes > messageBytes ? fileBytes : undefined,
+    };
   }
 
   #findCause(): FullCause {
-    const { limitBytes, messageBytes } = this.#disk;
+    const { limitBytes, freeRoomBytes } = this.#disk;
     const writeFailure = this.#options.overflow?.files.writeFailure;
     if (writeFailure !== undefined) return writeFailure;
     if (limitBytes === 0) return { type: 'memoryLimit', limitBytes: this.capacityBytes };
-    return messageBytes >= limitBytes ? { type: 'diskLimit', limitBytes } : { type: 'freeSpace' };
+    return freeRoomBytes > 0 ? { type: 'diskLimit', limitBytes } : { type: 'freeSpace' };
   }
 
   /** Saves a temporary cluster without files the visit of every log. */

@@ -40,10 +40,14 @@ export class DiskUsage {
 
   /** The size of the messages that still fit, if every node stores a replica. It can be negative. */
   get roomBytes(): number {
+    return Math.min(this.limitBytes - this.messageBytes, this.freeRoomBytes);
+  }
+
+  /** The same, if only the free space counts. */
+  get freeRoomBytes(): number {
     // Each new byte lowers the free space, and also raises the size of the files.
     const spareBytes = Math.max(this.freeBytes - minFreeDiskBytes, (this.freeBytes - this.fileBytes) / 2);
-    const freeRoomBytes = Math.floor((spareBytes - this.#uncopiedBytes) / this.#nodeCount);
-    return Math.min(this.limitBytes - this.messageBytes, freeRoomBytes);
+    return Math.floor((spareBytes - this.#uncopiedBytes) / this.#nodeCount);
   }
 
   /** Counts an append until the next measurement. */

@@ -17,7 +17,8 @@ export function findLargestTopic(topics: StoredTopics): LargestTopic | undefined
 
 function findObstacle(partitions: readonly StoredPartition[], topics: StoredTopics): TopicObstacle {
   if (partitions.some(({ leader }) => leader === undefined || leader.underMinIsr)) return 'stoppedBroker';
-  if (partitions.some(({ log }) => log.configs.cleanupPolicy.includes('delete'))) return 'retention';
+  const deleting = partitions.find(({ log }) => log.configs.cleanupPolicy.includes('delete'));
+  if (deleting !== undefined) return deleting.log.configs.retentionBytes < 0 ? 'retention' : 'retentionBytes';
   if (partitions.some(({ topicId, index }) => topics.listStoppedLogs(topicId, index).length > 0))
     return 'stoppedBroker';
   if (partitions.some(isBlockedByTransaction)) return 'openTransaction';

@@ -247,6 +247,7 @@ export class FileSegment implements LogSegment {
   release(): void {
     this.#isReleased = true;
     this.#releaseRecentFrom(0);
+    for (const block of this.#summary.blocks) this.#source.cache.removeBlock(block);
   }
 
   /**
@@ -301,7 +302,7 @@ export class FileSegment implements LogSegment {
     let bytes: Buffer | undefined;
     let readError: unknown;
     try {
-      const target = cache.memory.pool.allocate(block.sizeBytes);
+      const target = cache.memory.allocatePooled(block.sizeBytes);
       bytes = this.readUnverified(block.position, block.position + block.sizeBytes, target);
     } catch (error) {
       readError = error;

@@ -25,10 +25,10 @@ export class LogBufferPool {
   }
 
   /** Returns a buffer with arbitrary contents, which has no references yet. */
-  allocate(sizeBytes: number): Buffer {
-    if (sizeBytes > maxBufferBytes) return Buffer.allocUnsafeSlow(sizeBytes);
+  allocate(sizeBytes: number, allocateNew: (sizeBytes: number) => Buffer = Buffer.allocUnsafeSlow): Buffer {
+    if (sizeBytes > maxBufferBytes) return allocateNew(sizeBytes);
     const capacityBytes = roundUpSize(sizeBytes);
-    const buffer = this.#takeSpare(capacityBytes) ?? Buffer.allocUnsafeSlow(capacityBytes).buffer;
+    const buffer = this.#takeSpare(capacityBytes) ?? allocateNew(capacityBytes).buffer;
     this.#refCounts.set(buffer, 0);
     return Buffer.from(buffer, 0, sizeBytes);
   }

@@ -7,6 +7,8 @@ import { LogBufferPool } from './logBufferPool.ts';
 
 /** V8 runs a full garbage collection after at most this many bytes of ordinary buffers. */
 const collectionIntervalBytes = 66 * 1024 * 1024;
+/** A smaller buffer would waste too much of its last page. */
+const minMappedBytes = 64 * 1024;
 
 export class LogMemory {
   /** Provides the buffers of logs on disk. */
@@ -42,9 +44,14 @@ export class LogMemory {
    */
   allocate(sizeBytes: number): Buffer {
     if (this.#isTransient) return Buffer.allocUnsafeSlow(sizeBytes);
-    if (this.#releasedBytes <= 0) return Buffer.from(new SharedArrayBuffer(sizeBytes));
+    if (this.#releasedBytes <= 0) return Buffer.from(createSharedBuffer(sizeBytes));
     this.#releasedBytes -= sizeBytes;
     return Buffer.allocUnsafeSlow(sizeBytes);
+  }
+
+  /** Allocates a buffer that the pool reuses. */
+  allocatePooled(sizeBytes: number): Buffer {
+    return this.pool.allocate(sizeBytes, (capacityBytes) => this.allocate(capacityBytes));
   }
 
   /** Adds a reference to the buffer. Each call needs one matching `release`. */
@@ -70,4 +77,13 @@ export class LogMemory {
     this.#heldBytes -= buffer.byteLength;
     this.#releasedBytes = Math.min(this.#releasedBytes + buffer.byteLength, collectionIntervalBytes);
   }
+}
+
+/**
+ * V8 gives a growable buffer its own pages, and returns them to the system when it frees the buffer. Other
+ * buffers come from `malloc`, and glibc retains their memory below any block that is still in use.
+ */
+function createSharedBuffer(sizeBytes: number): SharedArrayBuffer {
+  if (sizeBytes < minMappedBytes) return new SharedArrayBuffer(sizeBytes);
+  return new SharedArrayBuffer(sizeBytes, { maxByteLength: sizeBytes });
 }

@@ -82,7 +82,9 @@ export class SegmentCache {
     this.openGeneration();
     let writer = this.#chunkWriters.get(log);
     if (writer === undefined) {
-      writer = new ChunkWriter(this.memory, this.memory.pool);
+      writer = new ChunkWriter(this.memory, {
+        allocate: (sizeBytes) => this.memory.allocatePooled(sizeBytes),
+      });
       this.#chunkWriters.set(log, writer);
     }
     return writer;
@@ -110,17 +112,17 @@ export class SegmentCache {
   }
 
   addBlock(block: Block, batches: Segment): void {
-    this.#removeBlock(block);
+    this.removeBlock(block);
     for (const oldest of this.#blocks.keys()) {
       if (this.#cachedBlockBytes + batches.sizeBytes <= this.#maxCachedBlockBytes) break;
-      this.#removeBlock(oldest);
+      this.removeBlock(oldest);
     }
     this.#blocks.set(block, batches);
     this.loadedBytes += batches.sizeBytes;
     this.#cachedBlockBytes += batches.sizeBytes;
   }
 
-  #removeBlock(block: Block): void {
+  removeBlock(block: Block): void {
     const batches = this.#blocks.get(block);
     if (batches === undefined) return;
     this.#blocks.delete(block);

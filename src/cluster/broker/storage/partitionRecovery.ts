@@ -61,7 +61,7 @@ export function* restoreLogs(
 
 /** Such a log is never flushed, so a power failure can erase its topic ID. */
 function hasNeverHadRecords(files: StoredFiles): boolean {
-  return files.keys().every((name) => name === partitionMetadataName || name === epochCheckpointName);
+  return [...files.keys()].every((name) => name === partitionMetadataName || name === epochCheckpointName);
 }
 
 /**

@@ -46,7 +46,11 @@ function* describeChanges(usage: LimitUsage, last: LimitUsage | undefined): Gene
     yield `the memory limit of ${formatSize(limitBytes)} is reached, so new messages go to temporary files, up to ${formatSize(overflow.limitBytes)}`;
   if (lowFreeBytes !== undefined && last?.lowFreeBytes === undefined)
     yield `the disk has only ${formatSize(lowFreeBytes)} free`;
-  if (full !== undefined && !isDeepStrictEqual(full, last?.full)) yield describeFullCluster(full);
+  const isNew = !isDeepStrictEqual(
+    [full?.cause, full?.largestTopic],
+    [last?.full?.cause, last?.full?.largestTopic],
+  );
+  if (full !== undefined && isNew) yield describeFullCluster(full, full.startedBy);
   if (full === undefined && last?.full !== undefined) yield 'the cluster accepts writes again';
 }
 

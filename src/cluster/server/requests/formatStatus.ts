@@ -23,7 +23,7 @@ export function formatStatus(status: Pick<StatusResponse, 'nodes' | 'memory' | '
 }
 
 function formatLimitNotes({ full }: MemoryStatus): string {
-  return full === undefined ? '' : `note: ${escapeUnprintable(describeFullCluster(full))}\n`;
+  return full === undefined ? '' : `note: ${escapeUnprintable(describeFullCluster(full, 'cli'))}\n`;
 }
 
 /** Returns one line, or an empty string for a cluster without files. */
@@ -58,7 +58,7 @@ export function toStatusJson({ isReady, nodes, schemaRegistry, memory, origin }:
     memory: {
       ...usage,
       refusing: full !== undefined,
-      rejectionReasons: full === undefined ? [] : [describeFullCluster(full)],
+      rejectionReasons: full === undefined ? [] : [describeFullCluster(full, 'cli')],
     },
   };
 }

@@ -37,11 +37,11 @@ export class DirectoryLock {
   }
 
   /**
-   * Acquires the lock, creating the directory if needed.
+   * Acquires the lock, creating the directory if needed. Only the user can read a new one.
    * @throws StorageError if a running process still holds it after the timeout
    */
   static async acquire(directory: string, timeoutMs = defaultTimeoutMs): Promise<DirectoryLock> {
-    await makeDirectory(directory);
+    await makeDirectory(directory, 0o700);
     const path = join(directory, lockFileName);
     const deadline = Date.now() + timeoutMs;
     for (;;) {

@@ -25,11 +25,14 @@ export class OverflowFolder {
   /** The open lock file, which shows on Windows that the process is running. */
   #lock: number | undefined;
 
-  /** Does nothing if the folder exists. */
+  /** Creates the lock and the folder if they do not exist. A cache cleaner can remove them at any time. */
   create(): void {
-    if (this.#lock === undefined) {
+    const lockPath = this.path + lockSuffix;
+    if (!existsSync(lockPath)) {
       createFolders(dirname(this.path));
-      this.#lock = createLock(this.path + lockSuffix);
+      const previous = this.#lock;
+      this.#lock = createLock(lockPath);
+      if (previous !== undefined) closeSync(previous);
     }
     createFolders(this.path);
   }

@@ -163,7 +163,7 @@ function runningView(
     ...(faultyCount === 0 ? [] : [l10n.t('Brokers with injected faults: {0}', faultyCount)]),
     ...(isRegistryUnavailable ? [l10n.t('Schema registry made unavailable')] : []),
     ...(memory === undefined ? [] : [formatMemoryUsage(memory, l10n)]),
-    ...(memory?.full === undefined ? [] : [describeFullCluster(memory.full, l10n)]),
+    ...(memory?.full === undefined ? [] : [describeFullCluster(memory.full, 'editor', l10n)]),
   ].join('\n');
   if (runningCount < nodes.length) {
     const text = l10n.t('Kafka: {0} of {1} brokers', runningCount, nodes.length);

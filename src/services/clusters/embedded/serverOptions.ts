@@ -16,7 +16,7 @@ export interface ClusterSettings {
   readonly defaultPartitions: number;
   readonly defaultReplicationFactor: number;
   /** The limits are in MiB, and undefined unless the user has set them. */
-  readonly memoryLimit?: number | undefined;
+  readonly memoryLimit?: number | null | undefined;
   readonly diskLimit?: number | undefined;
   /** `none` gives a temporary cluster. Any other value stores the cluster on disk. */
   readonly persistence: 'workspace' | 'none';
@@ -26,7 +26,9 @@ export interface ClusterSettings {
 const maxBrokers = 9;
 const maxPartitions = 1_000;
 const maxPort = 65_535;
-const defaultMemoryLimitMebibytes = 1024;
+/** The default memory limits. A stored cluster needs only a cache. */
+const temporaryMemoryMebibytes = 1024;
+const storedMemoryMebibytes = 256;
 const minLimitMebibytes = 16;
 const maxLimitMebibytes = 1_048_576;
 
@@ -36,7 +38,8 @@ export function toServerOptions(settings: ClusterSettings, dataDirectory: string
   const firstPort = clamp(settings.port, 0, maxPort - brokers + 1);
   const schemaRegistryPort = clamp(settings.schemaRegistryPort, 0, maxPort);
   const flush = settings.flush === 'always' ? 'always' : 'os';
-  const memoryLimit = clampLimit(settings.memoryLimit);
+  const memoryLimit = clampLimit(settings.memoryLimit ?? undefined);
+  const isTemporary = settings.persistence === 'none';
   const storage = { directory: dataDirectory, flush } as const;
   return {
     ports: Array.from({ length: brokers }, (_, index) => (firstPort === 0 ? 0 : firstPort + index)),
@@ -45,10 +48,11 @@ export function toServerOptions(settings: ClusterSettings, dataDirectory: string
     fastRejoin: settings.fastRejoin === true,
     defaultPartitions: clamp(settings.defaultPartitions, 1, maxPartitions),
     defaultReplicationFactor: clamp(settings.defaultReplicationFactor, 1, brokers),
-    memoryLimitMebibytes: memoryLimit ?? defaultMemoryLimitMebibytes,
+    memoryLimitMebibytes: memoryLimit ?? (isTemporary ? temporaryMemoryMebibytes : storedMemoryMebibytes),
     diskLimitMebibytes: clampLimit(settings.diskLimit),
+    startedBy: 'editor',
     topics: [],
-    ...(settings.persistence === 'none' ? {} : { storage }),
+    ...(isTemporary ? {} : { storage }),
   };
 }
 

@@ -162,6 +162,7 @@ function resolveOptions(sources: StartSources, previous?: ServerOptions): Server
   // A higher limit is a remedy for a full cluster, so a restart applies it.
   const base: ServerOptions = {
     ...retained,
+    startedBy: 'editor',
     memoryLimitMebibytes,
     diskLimitMebibytes,
     ...(storage && { storage }),
@@ -187,6 +188,7 @@ function resolveOptions(sources: StartSources, previous?: ServerOptions): Server
     defaultReplicationFactor: ifSet('defaultReplicationFactor', defaultReplicationFactor),
     memoryLimitMebibytes,
     diskLimitMebibytes,
+    startedBy: 'editor',
     security: security.listener,
     ...(base.storage && { storage: base.storage }),
   });

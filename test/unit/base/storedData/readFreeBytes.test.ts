@@ -12,4 +12,12 @@ describe('readFreeBytes', () => {
       assert.equal(readFreeBytes('.'), 40_960);
     });
   }
+
+  it('distinguishes a volume without sizes from a full one', () => {
+    let blocks = 0;
+    fileSystem.intercept('statfs', () => ({ blocks, bavail: 0, bsize: 512 }));
+    assert.equal(readFreeBytes('.'), Number.POSITIVE_INFINITY);
+    blocks = 100;
+    assert.equal(readFreeBytes('.'), 0);
+  });
 });

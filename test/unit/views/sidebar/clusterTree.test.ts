@@ -350,7 +350,12 @@ describe('cluster tree', () => {
     assert.match(normal.view.tooltip ?? '', /\nMemory: 64 of 64 MiB$/);
     assert.equal(normal.view.description, '127.0.0.1:9092');
     const largestTopic = { name: 'ledger', obstacle: 'openTransaction' } as const;
-    const full = { cause: { type: 'memoryLimit', limitBytes }, largestTopic, isTemporary: true } as const;
+    const full = {
+      cause: { type: 'memoryLimit', limitBytes },
+      largestTopic,
+      isTemporary: true,
+      startedBy: 'cli',
+    } as const;
     const [row] = node(
       'cluster',
       buildTree({ status: { ...running, memory: { ...memory, full } } }),
@@ -363,8 +368,9 @@ describe('cluster tree', () => {
         'Largest topic:',
         'ledger',
         'End its open transaction.',
-        'Or delete topics.',
+        'Or run Delete Topic.',
         'Or restart with a higher limit.',
+        'Set --memory-limit.',
         'A restart deletes all messages.',
       ],
     );

@@ -218,6 +218,15 @@ describe('the files of a temporary cluster', () => {
       assert.equal(file.read(0, 4).toString(), 'abxy');
     });
 
+    it('get a new lock after a cleaner has emptied the cache folder', () => {
+      for (const round of [1, 2]) {
+        rmSync(`${writer.folder.path}.lock`, { force: true });
+        writer.create().write(0, Buffer.from('a'));
+        writer.writePending();
+        assert.ok(existsSync(`${writer.folder.path}.lock`), `round ${round}`);
+      }
+    });
+
     it('end a failure when the unwritten segment is deleted', () => {
       writeFileSync(join(directory(), 'cache'), 'a file instead of the folder');
       const file = writer.create();

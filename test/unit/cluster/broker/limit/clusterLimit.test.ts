@@ -29,9 +29,12 @@ for (const kind of clusterKinds)
         overflowing: 'disk limit is 2',
         stored: 'disk limit is 4',
       }[kind];
-      assert.match(reason ?? '', new RegExp(`${limit}.* The largest topic is load\\. Delete topics`));
+      assert.match(
+        reason ?? '',
+        new RegExp(`${limit}.* The largest topic is load\\. Run "eddy topic purge"`),
+      );
       assert.equal(reason?.endsWith('A restart deletes all messages.'), kind !== 'stored');
-      assert.equal(reason, describeFullCluster(cluster.usage.full ?? assert.fail()));
+      assert.equal(reason, describeFullCluster(cluster.usage.full ?? assert.fail(), undefined));
       cluster.test.advance(5_000);
       cluster.assertComplete('notes');
       cluster.assertComplete('load');
@@ -97,7 +100,7 @@ for (const kind of clusterKinds)
     it('rejects a topic whose retention.bytes exceeds the limit', () => {
       const cluster = new LimitedCluster(kind);
       cluster.create('load', { 'retention.bytes': String(5 * mebibyte) });
-      assert.notEqual(cluster.write('load', 4.5), undefined);
+      assert.doesNotMatch(cluster.write('load', 4.5) ?? assert.fail(), /retention\.bytes/);
       cluster.assertComplete('load');
     });
 
@@ -171,6 +174,19 @@ describe('the free space of a cluster', () => {
     cluster.test.advance(100);
     assert.equal(cluster.write('load', 0.1), undefined);
   });
+
+  for (const limitBytes of [4 * mebibyte, gibibyte])
+    it(`stops a topic at its retention.bytes while the space is low, with a limit of ${limitBytes}`, () => {
+      const cluster = new LimitedCluster('stored', limitBytes);
+      cluster.create('load', { 'retention.bytes': String(mebibyte) });
+      cluster.create('notes');
+      assert.equal(cluster.write('load', 1.5), undefined);
+      cluster.write('notes', 4);
+      assert.equal(cluster.write('load', 0.1), undefined);
+      cluster.disk.freeBytes = mebibyte;
+      cluster.test.advance(1_000);
+      assert.match(cluster.write('load', 0.1) ?? '', /The disk is almost full\./);
+    });
 
   it('reserves the space that a stopped broker needs to catch up', () => {
     const cluster = start(8 * gibibyte);

@@ -38,7 +38,11 @@ describe('MemoryMonitor', () => {
 
   it('logs the start and the end of the rejections', () => {
     const full = { ...inMemory, full: { cause: { type: 'freeSpace' }, isTemporary: true } } as const;
-    const [first, second, third] = report(full, structuredClone(full), inMemory);
+    const [first, second, third] = report(
+      full,
+      { ...full, full: { ...full.full, replicatedBytes: 1 } },
+      inMemory,
+    );
     assert.match(first?.join() ?? '', /^The cluster is full, and rejects writes\. The disk is almost full\./);
     assert.deepEqual([second, third], [undefined, ['the cluster accepts writes again']]);
   });

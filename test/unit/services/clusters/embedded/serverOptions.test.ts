@@ -27,6 +27,15 @@ describe('server options', () => {
     );
   });
 
+  it('gives a stored cluster a smaller memory limit, unless the user has set one', () => {
+    const toLimit = (persistence: 'none' | 'workspace', memoryLimit: number | null): number =>
+      toServerOptions({ ...defaults, persistence, memoryLimit }, directory).memoryLimitMebibytes;
+    assert.deepEqual(
+      [toLimit('workspace', null), toLimit('none', null), toLimit('workspace', 1024)],
+      [256, 1024, 1024],
+    );
+  });
+
   it('limits the replication factor to the number of brokers', () => {
     assert.equal(toServerOptions({ ...defaults, brokers: 2 }, directory).defaultReplicationFactor, 2);
   });

@@ -60,7 +60,7 @@ describe('planStart', () => {
 
   it('gives the options of eddy broker --fast-rejoin if no setting is set', () => {
     const expected = addFileListeners(
-      mergeServerOptions(file, { fastRejoin: true, diskLimitMebibytes: undefined }),
+      mergeServerOptions(file, { fastRejoin: true, diskLimitMebibytes: undefined, startedBy: 'editor' }),
       {
         content: file,
         root: '/shop',
