@@ -1,4 +1,4 @@
-/** Finds the topics that the groups' applications write to after a send, and new messages in failure topics. */
+/** Finds the topics that applications write to after a send, and the new messages in failure topics. */
 import type { ClusterService } from '../../client/clusterService.ts';
 import { localError } from '../../client/errors.ts';
 import type { GroupDetail, PartitionOffset, PartitionOffsets } from '../../client/model.ts';
@@ -8,7 +8,7 @@ import type { PublisherList, TopicPublisher } from '../../cluster/diagnosis/clie
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 
 export interface SendOutputs {
-  /** The topics that each group's application has written to, by group ID. Only an Eddy cluster knows them. */
+  /** The topics that each group's application has written to, by group ID. Empty on another Kafka. */
   readonly writtenTopics: ReadonlyMap<string, readonly string[]>;
   /** The first new message in a stated failure topic, unless only other processes have written there. */
   readonly statedFailure: PartitionOffset | undefined;
@@ -88,7 +88,7 @@ export class OutputWatcher {
   }
 }
 
-/** A short connection closes before its process is found. A client ID that the user has chosen then decides. */
+/** A short connection closes before its process is found. A custom client ID then identifies it. */
 function judgeOwner(
   { clientId, process }: TopicPublisher,
   { groupId, members }: GroupDetail,

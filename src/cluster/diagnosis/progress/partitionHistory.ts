@@ -2,7 +2,7 @@
 
 import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { hasPollTimeout } from '../clientFamily.ts';
-import type { MemberState } from '../clusterState.ts';
+import type { MemberState, ProgressSource } from '../clusterState.ts';
 import { CommitHistory } from './commitHistory.ts';
 import type { LateStart } from './groupProgress.ts';
 import type { Timeout } from './memberIndex.ts';
@@ -132,9 +132,11 @@ export class PartitionHistory implements TopicPartition {
     this.wait = undefined;
   }
 
-  setShareLag(lag: number, end: number, now: number): void {
+  setShareLag(lag: number, source: ProgressSource): void {
+    const end = source.getRange(this)?.end;
+    if (end === undefined) return;
     this.share ??= new ShareProgress();
-    this.share.update({ start: this.committed ?? 0, lag, end }, now);
+    this.share.update({ start: this.committed ?? 0, lag, end }, source.now);
   }
 
   /** The next start without a commit then counts as the group's first. */

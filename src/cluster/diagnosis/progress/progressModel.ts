@@ -334,10 +334,7 @@ export class ProgressModel {
         continue;
       }
       history.setCommitted(offset?.offset, source.now);
-      if (offset?.lag !== undefined) {
-        const range = source.getRange(history);
-        if (range !== undefined) history.setShareLag(offset.lag, range.end, source.now);
-      }
+      if (offset?.lag !== undefined) history.setShareLag(offset.lag, source);
       commitInterval.isKnown ||= history.previousAdvancedAt !== undefined;
       if (history.commits.isEmpty) history.commits.add(history.committed, source.now);
       // During a rebalance, the state can still list the assignment of the previous generation.

@@ -1,6 +1,6 @@
 /**
  * Detects the acknowledgements of a share group in one partition. Its reported start offset is outdated until
- * the broker next stores the partition's state, and an expired lock also causes that. The lag is always current.
+ * the broker next stores the partition's state, and an expired lock also causes that. The lag is current.
  */
 interface ShareOffsets {
   readonly start: number;
