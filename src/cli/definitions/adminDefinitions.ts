@@ -110,6 +110,11 @@ export const schemaDefinition = {
       "select another cluster, so that the project's registry is not the default",
     ),
     config: text('FILE', 'client.properties of a Java client, with schema.registry.url and its login'),
+    // This command does not connect to the brokers, so it cannot query a cluster for its registry.
+    'schema-registry': {
+      ...connectionOptions['schema-registry'],
+      fallback: 'from --config, EDDY_SCHEMA_REGISTRY_URL or the cluster file',
+    },
     'apicurio-id': brokerOnlyOptions['apicurio-id'],
   },
   notes:

@@ -23,7 +23,8 @@ export const connectionOptions = {
   }),
   config: text('FILE', 'client.properties of a Java client, with the brokers, TLS settings and login'),
   'schema-registry': text('URL', 'schema registry, optionally with user:password@', {
-    fallback: 'from --config, EDDY_SCHEMA_REGISTRY_URL or the cluster file',
+    fallback:
+      'from --config, EDDY_SCHEMA_REGISTRY_URL or the cluster file, else that of a local Eddy cluster',
   }),
   'apicurio-id': choice(
     ['content-4', 'content-8', 'global-4', 'global-8'],
