@@ -126,6 +126,7 @@ export class ClusterWorker {
       this.#server = await this.#startServer(options, disks);
       this.#server.traceRequests(this.#isTracing);
       this.#server.holds.copyFrom(server.holds);
+      this.#server.collector.addGarbageOf(server.collector);
       if (this.#isDebuggerPaused) this.#server.setHold('debugger');
       return { type: 'done' };
     } catch (error) {

@@ -27,14 +27,22 @@ export class IdleCollector {
       this.#collect();
     }
   }
+
+  /** Counts all buffers of a cluster that this one has replaced in the same thread as released. */
+  addGarbageOf(previous: IdleCollector): void {
+    this.#peakBytes += previous.#peakBytes;
+  }
 }
 
 /** Uses this thread's inspector, which opens no port. The flag `--expose-gc` would affect the editor. */
 async function collectGarbage(): Promise<void> {
-  if (!process.features.inspector) return;
-  const { Session } = await import('node:inspector');
-  const session = new Session();
-  session.connect();
-  // V8 holds a lock during the callback, so a disconnect inside it would block the thread.
-  session.post('HeapProfiler.collectGarbage', () => setImmediate(() => session.disconnect()));
+  try {
+    const { Session } = await import('node:inspector');
+    const session = new Session();
+    session.connect();
+    // V8 holds a lock during the callback, so a disconnect inside it would block the thread.
+    session.post('HeapProfiler.collectGarbage', () => setImmediate(() => session.disconnect()));
+  } catch {
+    // Some builds of Node have no inspector, and `--permission` denies it. V8 then collects at the next load.
+  }
 }

@@ -62,6 +62,7 @@ export class KafkaServer {
   readonly inspector: ClusterInspector;
   readonly ownMessages: OwnMessages;
   readonly holds: HoldSelector;
+  readonly collector = new IdleCollector();
   readonly #host: ServerHost;
   readonly #clock = new Clock();
   readonly #network = new FaultInjectingNetwork(this.#clock.now());
@@ -75,7 +76,6 @@ export class KafkaServer {
   /** The callbacks of controlled shutdowns in progress, by node ID. */
   readonly #stopCallbacks = new Map<number, (() => void)[]>();
   readonly #memoryMonitor = new MemoryMonitor();
-  readonly #collector = new IdleCollector();
   readonly #observer: ClusterObserver;
   readonly #alarm = new Alarm(this.#clock, {
     onDue: () => this.#run(() => {}),
@@ -402,7 +402,7 @@ export class KafkaServer {
       if (active !== undefined) this.#eventLog.update(active.nodeId, active.image);
       this.#alarm.set(this.#cluster.nextDeadline(idleIntervalMs));
       reportMemory(this.#memoryMonitor, this.#cluster, this.#host, this.#clock.now());
-      this.#collector.update(this.#cluster.memory.heldBytes, this.#clock.now());
+      this.collector.update(this.#cluster.memory.heldBytes, this.#clock.now());
       this.#persistence?.startWriting();
     } catch (error) {
       this.#fail(error);
