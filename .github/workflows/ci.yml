@@ -16,8 +16,8 @@ permissions:
   contents: read
 
 concurrency:
-  # A push must not cancel the checks of a release.
-  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
+  # Only a pull request cancels its earlier run. Every other run has its own group.
+  group: ${{ github.workflow }}-${{ github.event.pull_request.number || github.run_id }}
   cancel-in-progress: true
 
 jobs:
@@ -27,14 +27,14 @@ jobs:
       matrix:
         os: [ubuntu-latest, windows-latest, macos-latest]
     runs-on: ${{ matrix.os }}
-    # On Linux, the job takes about 45 minutes on two slow cores. The other systems run no slow tests.
-    timeout-minutes: ${{ matrix.os == 'ubuntu-latest' && 90 || 45 }}
+    # On Linux, the job takes about 45 minutes on two slow cores. The other systems only build the packages.
+    timeout-minutes: ${{ matrix.os == 'ubuntu-latest' && 90 || 15 }}
     defaults:
       run:
         shell: bash
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
           cache: npm
@@ -51,22 +51,11 @@ jobs:
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
           npm test -- slow
 
-      # The job `quick` runs all of `npm test` on these systems.
-      - name: Run the checks, the portable unit tests and the simulation
-        if: runner.os != 'Linux'
-        run: |
-          npm run check
-          npx mocha --reporter dot test/unit/{base,formats,cluster/{broker,diagnosis,registry},analysis/scan} test/integration/base --recursive --extension .test.ts
-          npm test -- simulation
-      - name: Test the command line and the npm package on macOS
-        if: runner.os == 'macOS'
-        run: npm test -- package
-
       - name: Build both packages
         run: |
           npm pack
           npm run package
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packages-${{ runner.os }}
           path: |
@@ -83,13 +72,16 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
           cache: npm
       - run: npm ci --no-audit --no-fund
       - run: npm test
+      - name: Test the command line and the npm package on macOS
+        if: ${{ !cancelled() && runner.os == 'macOS' }}
+        run: npm test -- package
       - name: Test the command line, the npm package and the extension on Windows
         if: ${{ !cancelled() && runner.os == 'Windows' }}
         run: npm run test:wine
@@ -107,18 +99,23 @@ jobs:
       image: node:26-bookworm
       options: --init --privileged
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-go@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with:
           go-version: '1.27'
           cache: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/setup-python@v6
+      # The builds of setup-python need a newer glibc than this container has.
+      - uses: astral-sh/setup-uv@v10.4.2
         with:
-          python-version-file: .python-version
+          enable-cache: false
+      - name: Install the Python of .python-version
+        run: |
+          uv python install
+          dirname "$(uv python find --managed-python)" >>"$GITHUB_PATH"
       - name: Install Maven 3.10
         run: |
           curl -fsSL https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/3.10.3/apache-maven-3.10.3-bin.tar.gz | tar -xz -C /opt
@@ -134,8 +131,8 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 15
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
           cache: npm
