@@ -38,7 +38,7 @@ export const workspaceState = {
     defaultReplicationFactor: 3,
     memoryLimitMebibytes: 1024,
     topics: [],
-    memoryFile: 'memory/saved',
+    oldSaveFile: 'memory/saved',
   },
   'eddy.activities': [
     { kind: 'example', messagesPerSecond: 20 },

@@ -2,7 +2,7 @@
 
 import { describeFullCluster } from '../../base/kafka/limitStatus.ts';
 import { formatSize } from '../../base/text/formatSize.ts';
-import type { MemoryStatus } from '../../cluster/server/control.ts';
+import type { UsageStatus } from '../../cluster/server/control.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { unlessForbidden } from '../errors.ts';
 
@@ -13,7 +13,7 @@ export async function describeLimits(service: Pick<ClusterService, 'eddy'>): Pro
   return status === undefined ? [] : [...listNotes(status.memory)];
 }
 
-function* listNotes({ full, lowFreeBytes }: MemoryStatus): Generator<string> {
+function* listNotes({ full, lowFreeBytes }: UsageStatus): Generator<string> {
   if (full !== undefined) yield describeFullCluster(full, 'cli');
   else if (lowFreeBytes !== undefined)
     yield `The disk has only ${formatSize(lowFreeBytes)} free. When it is almost full, the cluster rejects writes.`;

@@ -17,9 +17,9 @@ import { PortUnavailableError } from './network/portUnavailableError.ts';
 import { handleClusterRequest } from './requests/clusterRequests.ts';
 import type { KafkaServer } from './server.ts';
 import { startCluster } from './startCluster.ts';
-import { convertSavedData } from './storage/convertSavedData.ts';
+import { copyOldSave } from './storage/copyOldSave.ts';
 import { prepareRestore } from './storage/prepareRestore.ts';
-import type { InitialDisks, LogFunction } from './storage/recoverMemoryFile.ts';
+import type { InitialDisks, LogFunction } from './storage/recoverSnapshot.ts';
 import { writeSnapshot } from './storage/snapshotFile.ts';
 import { StorageError } from './storage/storageError.ts';
 import { summarizeSave } from './summarizeSave.ts';
@@ -64,7 +64,7 @@ export class ClusterWorker {
         await this.#stop(message.cause);
         return { type: 'done', id };
       case 'convertData':
-        return { type: 'converted', id, clusterId: await convertSavedData(message.conversion, this.#log) };
+        return { type: 'converted', id, clusterId: await copyOldSave(message.conversion, this.#log) };
       case 'enforceNaming':
         this.#namingGuard.enforce(message.policy);
         return { type: 'done', id };

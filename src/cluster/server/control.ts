@@ -206,7 +206,7 @@ export type ClusterEvent =
   | ClientHeldEvent
   | { readonly type: 'group'; readonly at: number; readonly event: GroupEvent };
 
-export interface MemoryStatus extends LimitUsage {
+export interface UsageStatus extends LimitUsage {
   /** The total size of all replicas' logs. */
   readonly logBytes: number;
   /** The resident set size of the whole process. */
@@ -311,7 +311,7 @@ export type ClusterResponse =
       /** The nodes that are registered and unfenced according to their own metadata. */
       readonly readyNodeIds: readonly number[];
       readonly schemaRegistry?: RegistryStatus | undefined;
-      readonly memory: MemoryStatus;
+      readonly memory: UsageStatus;
       /** The number of client requests that each node has received since startup, in node order. */
       readonly requests: readonly number[];
       /** The IDs of all connected clients. */
@@ -322,7 +322,7 @@ export type ClusterResponse =
 
 export type StatusResponse = Extract<ClusterResponse, { readonly type: 'status' }>;
 
-/** A copy of a stopped cluster's data, from a memory file to a data directory or back. */
+/** A copy of a stopped cluster's data, from a saved file to a data directory or back. */
 export interface DataConversion {
   readonly to: 'directory' | 'file';
   readonly file: string;
@@ -392,7 +392,7 @@ export type ControlEvent =
   /** A stopping cluster has written more files. Sent at most a few times per second. */
   | { readonly type: 'stopProgress'; readonly id?: undefined }
   /** Memory usage has changed. Sent at most once per second. */
-  | { readonly type: 'memory'; readonly id?: undefined; readonly memory: MemoryStatus }
+  | { readonly type: 'memory'; readonly id?: undefined; readonly memory: UsageStatus }
   | {
       readonly type: 'failed';
       readonly id?: number;

@@ -15,16 +15,16 @@ import { Alarm, idleIntervalMs } from './alarm.ts';
 import type {
   BrokerAddress,
   Fault,
-  MemoryStatus,
   NodeStatus,
   RegistryStatus,
   ServerOptions,
+  UsageStatus,
 } from './control.ts';
 import { createMissingTopics } from './createMissingTopics.ts';
 import { type ClusterEventLog, findActiveController } from './events/clusterEventLog.ts';
 import { createEventLog, createObserver } from './events/createObserver.ts';
-import { MemoryMonitor } from './events/memoryMonitor.ts';
-import { reportMemory } from './events/reportMemory.ts';
+import { reportUsage } from './events/reportUsage.ts';
+import { UsageMonitor } from './events/usageMonitor.ts';
 import { HoldSelector } from './holdSelector.ts';
 import { IdleCollector } from './idleCollector.ts';
 import { ClusterMonitor } from './monitor/clusterMonitor.ts';
@@ -44,9 +44,9 @@ import { emptyUserTopics } from './requests/emptyUserTopics.ts';
 import { serveControlRequest } from './requests/serveControlRequest.ts';
 import type { ServerHost } from './serverHost.ts';
 import {
-  getMemoryStatus,
   getNodeState,
   getNodeStatuses,
+  getUsageStatus,
   isDisturbed,
   noRegistryReason,
   readyNodeIds,
@@ -75,7 +75,7 @@ export class KafkaServer {
   readonly #sockets: ClientSockets;
   /** The callbacks of controlled shutdowns in progress, by node ID. */
   readonly #stopCallbacks = new Map<number, (() => void)[]>();
-  readonly #memoryMonitor = new MemoryMonitor();
+  readonly #usageMonitor = new UsageMonitor();
   readonly #observer: ClusterObserver;
   readonly #alarm = new Alarm(this.#clock, {
     onDue: () => this.#run(() => {}),
@@ -228,8 +228,8 @@ export class KafkaServer {
     return listClientIds(this.#listeners.values());
   }
 
-  get memory(): MemoryStatus {
-    return getMemoryStatus(this.#cluster);
+  get memory(): UsageStatus {
+    return getUsageStatus(this.#cluster);
   }
 
   /** Postpones the timeouts of all silent clients: while a debugger is paused, or always. */
@@ -401,7 +401,7 @@ export class KafkaServer {
       const active = findActiveController(this.#cluster);
       if (active !== undefined) this.#eventLog.update(active.nodeId, active.image);
       this.#alarm.set(this.#cluster.nextDeadline(idleIntervalMs));
-      reportMemory(this.#memoryMonitor, this.#cluster, this.#host, this.#clock.now());
+      reportUsage(this.#usageMonitor, this.#cluster, this.#host, this.#clock.now());
       this.collector.update(this.#cluster.memory.heldBytes, this.#clock.now());
       this.#persistence?.startWriting();
     } catch (error) {

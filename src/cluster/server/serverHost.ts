@@ -12,14 +12,14 @@ import type {
   ContainerListenerOptions,
   DataOrigin,
   ListenerSecurity,
-  MemoryStatus,
   RequestTrace,
   StorageLoss,
   StorageOptions,
+  UsageStatus,
 } from './control.ts';
 import type { RegistryServer } from './registryServer.ts';
 import type { LimitBytes } from './storage/overflowWriter.ts';
-import type { InitialDisks } from './storage/recoverMemoryFile.ts';
+import type { InitialDisks } from './storage/recoverSnapshot.ts';
 
 export interface ServerHost extends LimitBytes {
   readonly configs: Readonly<Record<string, string>>;
@@ -60,5 +60,5 @@ export interface ServerHost extends LimitBytes {
   /** Reports a completed client request, while tracing is on. */
   onRequestCompleted?(trace: RequestTrace): void;
   /** Reports a significant change in memory usage. */
-  memoryChanged(memory: MemoryStatus): void;
+  memoryChanged(memory: UsageStatus): void;
 }

@@ -1,7 +1,7 @@
 /** Collects the status of a cluster's nodes and its memory usage. */
 import type { Cluster } from '../broker/cluster.ts';
 import type { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
-import type { MemoryStatus, NodeState, NodeStatus, RegistryStatus } from './control.ts';
+import type { NodeState, NodeStatus, RegistryStatus, UsageStatus } from './control.ts';
 import type { NodeListener } from './network/listener.ts';
 
 export const noRegistryReason = 'The cluster has no schema registry. Start the cluster with a registry.';
@@ -40,7 +40,7 @@ export function readyNodeIds(cluster: Cluster): readonly number[] {
   });
 }
 
-export function getMemoryStatus(cluster: Cluster): MemoryStatus {
+export function getUsageStatus(cluster: Cluster): UsageStatus {
   let logBytes = 0;
   for (const nodeId of cluster.nodeIds) {
     for (const log of cluster.disk(nodeId).logs()) logBytes += log.sizeBytes;

@@ -8,9 +8,9 @@ import type {
   ClusterEvent,
   ControlEvent,
   ControlRequest,
-  MemoryStatus,
   RequestTrace,
   StorageLoss,
+  UsageStatus,
 } from '../../cluster/server/control.ts';
 
 /** The subset of a `worker_threads` Worker that the channel uses. */
@@ -46,7 +46,7 @@ export interface ControlListener {
   onExit(reason: string, isStorageError: boolean): void;
   /** Receives one line for the output channel. */
   onLog(message: string, loss: StorageLoss | undefined): void;
-  onMemoryChange(memory: MemoryStatus): void;
+  onMemoryChange(memory: UsageStatus): void;
   onActivity(events: readonly ClusterEvent[], requests: readonly RequestTrace[]): void;
 }
 

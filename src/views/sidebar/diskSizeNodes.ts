@@ -2,7 +2,7 @@
 
 import type { Localizer } from '../../base/localizer.ts';
 import { formatSize } from '../../base/text/formatSize.ts';
-import type { MemoryStatus } from '../../cluster/server/control.ts';
+import type { UsageStatus } from '../../cluster/server/control.ts';
 import { formatMemoryUsage } from '../../services/clusters/embedded/describeUsage.ts';
 import { joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
@@ -10,7 +10,7 @@ import type { ItemView, TreeNode } from './tree.ts';
 /** The cluster does not report smaller changes. */
 const minShownBytes = 1024 * 1024;
 
-export function diskSizeNodes(memory: MemoryStatus | undefined, l10n: Localizer): readonly TreeNode[] {
+export function diskSizeNodes(memory: UsageStatus | undefined, l10n: Localizer): readonly TreeNode[] {
   if (memory?.diskBytes === undefined || memory.diskBytes < minShownBytes) return [];
   const label = l10n.t('{0} on disk', formatSize(memory.diskBytes));
   const tooltip = formatMemoryUsage(memory, l10n);

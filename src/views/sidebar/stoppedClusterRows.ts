@@ -1,7 +1,7 @@
 /** Builds the rows of the stopped embedded cluster: its saved data, a port conflict, and what to do next. */
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { PortConflict, StoppedStatus } from '../../services/clusters/embedded/clusterStatus.ts';
-import type { SavedData } from '../../services/clusters/embedded/savedDataStore.ts';
+import type { SavedData } from '../../services/clusters/embedded/savedData.ts';
 import type { CommandId } from '../commands/table.ts';
 import { joinLabels } from './labels.ts';
 import { noticeNode } from './notices.ts';

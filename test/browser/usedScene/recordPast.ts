@@ -26,7 +26,7 @@ export async function recordPast(directory: string): Promise<Past> {
   const dataDirectory = join(directory, 'data');
   const workspaceStorage = join(directory, 'storage');
   const extensionId = `${manifest.publisher}.${manifest.name}`;
-  const snapshot = resolveDataPaths(join(workspaceStorage, extensionId)).memoryFile;
+  const snapshot = resolveDataPaths(join(workspaceStorage, extensionId)).oldSaveFile;
   mkdirSync(dirname(snapshot), { recursive: true });
   const args = [
     '--import',

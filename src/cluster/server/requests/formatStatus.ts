@@ -5,7 +5,7 @@ import { formatSize } from '../../../base/text/formatSize.ts';
 import { escapeUnprintable } from '../../../base/text/textWidth.ts';
 import { formatFault } from '../../../formats/faults/faultSyntax.ts';
 import type { NetworkFault } from '../../broker/faultInjectingNetwork.ts';
-import type { MemoryStatus, StatusResponse } from '../control.ts';
+import type { StatusResponse, UsageStatus } from '../control.ts';
 
 export function formatStatus(status: Pick<StatusResponse, 'nodes' | 'memory' | 'schemaRegistry'>): string {
   const nodes = status.nodes.map(({ nodeId, port, state, networkFault, faults = [] }) => {
@@ -22,12 +22,12 @@ export function formatStatus(status: Pick<StatusResponse, 'nodes' | 'memory' | '
   return `${[...nodes.map(escapeUnprintable), ...registry, memory.join(' ')].join('\n')}\n${formatDiskUsage(status.memory)}${formatLimitNotes(status.memory)}`;
 }
 
-function formatLimitNotes({ full }: MemoryStatus): string {
+function formatLimitNotes({ full }: UsageStatus): string {
   return full === undefined ? '' : `note: ${escapeUnprintable(describeFullCluster(full, 'cli'))}\n`;
 }
 
 /** Returns one line, or an empty string for a cluster without files. */
-function formatDiskUsage(memory: MemoryStatus): string {
+function formatDiskUsage(memory: UsageStatus): string {
   if (memory.diskBytes === undefined) return '';
   const { heldBytes, limitBytes } = memory.overflow ?? memory;
   const subject = memory.overflow === undefined ? 'messages' : 'messages beyond the memory limit';

@@ -10,16 +10,16 @@ import { syncMetadataLogs } from '../../broker/storage/metadataRecovery.ts';
 import { metadataDirectory } from '../../broker/storage/nodeDirectory.ts';
 import { installImage } from '../../broker/storage/orphanedTopics.ts';
 import { fileSize, type StoredFile, type StoredFiles } from '../../broker/storage/storage.ts';
-import type { MemoryFileContents } from './memoryFile.ts';
-import type { InitialDisks } from './recoverMemoryFile.ts';
+import type { InitialDisks } from './recoverSnapshot.ts';
 import { exportCluster } from './snapshotFile.ts';
+import type { SnapshotFileContents } from './snapshotFormat.ts';
 
 /** Kafka's default interval. A message that expires within this time is deleted by the first check too. */
 const firstRetentionCheckMs = 5 * 60_000;
 
 /** @param metadata the recovered metadata logs of the snapshot */
 export function findExpiringTopics(
-  { nodes }: MemoryFileContents,
+  { nodes }: SnapshotFileContents,
   metadata: InitialDisks,
   staticConfigs: BrokerConfigs,
 ): readonly string[] {
@@ -39,10 +39,10 @@ export function findExpiringTopics(
 
 /** Changes the snapshot's metadata. A request after the start could lose the race with a retention check. */
 export function withUnlimitedRetention(
-  contents: MemoryFileContents,
+  contents: SnapshotFileContents,
   metadata: InitialDisks,
   topics: readonly string[],
-): MemoryFileContents {
+): SnapshotFileContents {
   const nodeIds = [...contents.nodes.keys()];
   const image = readImage(metadata, nodeIds);
   const offset = image.offset + 1;

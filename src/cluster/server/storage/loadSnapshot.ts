@@ -5,13 +5,13 @@ import { describeFullCause } from '../../../base/kafka/limitStatus.ts';
 import { englishLocalizer } from '../../../base/localizer.ts';
 import { fileSize, type StoredFile, type StoredFiles } from '../../broker/storage/storage.ts';
 import { requireRoomForCopy } from './diskSpace.ts';
-import type { MemoryFileContents } from './memoryFile.ts';
 import { createOverflowWriter, type LimitBytes } from './overflowWriter.ts';
-import { type InitialDisks, type LogFunction, recoverMemoryFileInSteps } from './recoverMemoryFile.ts';
+import { type InitialDisks, type LogFunction, recoverSnapshotInSteps } from './recoverSnapshot.ts';
+import type { SnapshotFileContents } from './snapshotFormat.ts';
 
 /** @throws {Error} if the files do not fit or cannot be written; none of them remains then */
 export async function loadSnapshot(
-  { nodes, missing }: MemoryFileContents,
+  { nodes, missing }: SnapshotFileContents,
   nodeIds: readonly number[],
   limits: LimitBytes,
   log: LogFunction,
@@ -23,7 +23,7 @@ export async function loadSnapshot(
   if (writer !== undefined && copiedBytes > 0)
     requireRoomForCopy(writer.folder.findExistingPath(), copiedBytes);
   try {
-    const steps = recoverMemoryFileInSteps({ nodes: loaded, missing }, nodeIds, log, writer);
+    const steps = recoverSnapshotInSteps({ nodes: loaded, missing }, nodeIds, log, writer);
     for (let step = steps.next(); ; step = steps.next()) {
       // The writer works in this pause, and so does the cluster that is still running.
       await setImmediate();
@@ -38,7 +38,7 @@ export async function loadSnapshot(
 }
 
 /** Reads the files that fit into `maxBytes`. Replicas with the same file share its buffer. */
-function loadFiles(nodes: MemoryFileContents['nodes'], maxBytes: number): MemoryFileContents['nodes'] {
+function loadFiles(nodes: SnapshotFileContents['nodes'], maxBytes: number): SnapshotFileContents['nodes'] {
   const loaded = new Map<StoredFile, StoredFile>();
   let loadedBytes = 0;
   for (const file of new Set([...nodes.values()].flatMap((files) => [...files.values()]))) {

@@ -8,9 +8,9 @@ import type { KafkaServer } from '../server.ts';
 import { toLimitBytes } from '../startCluster.ts';
 import { findExpiringTopics, withUnlimitedRetention } from './expiringTopics.ts';
 import { loadSnapshot } from './loadSnapshot.ts';
-import type { MemoryFileContents } from './memoryFile.ts';
-import type { InitialDisks } from './recoverMemoryFile.ts';
+import type { InitialDisks } from './recoverSnapshot.ts';
 import { type SnapshotTarget, streamSnapshot } from './snapshotFile.ts';
+import type { SnapshotFileContents } from './snapshotFormat.ts';
 import { stageRestore } from './stagedRestore.ts';
 
 /** The arguments of the next start. */
@@ -42,7 +42,7 @@ export async function prepareRestore(
     storage === undefined
       ? { nodeIds, limitBytes: limits.memoryLimitBytes + limits.diskLimitBytes, log: () => {} }
       : { nodeIds, limitBytes: limits.diskLimitBytes, log };
-  const load = async (contents: MemoryFileContents): Promise<PreparedRestore> => {
+  const load = async (contents: SnapshotFileContents): Promise<PreparedRestore> => {
     if (storage === undefined)
       return { options, disks: { ...(await loadSnapshot(contents, nodeIds, limits, log)), clusterId } };
     await stageRestore(storage, contents.nodes, clusterId);

@@ -1,6 +1,6 @@
 /**
  * Saves a running cluster to a snapshot, and checks a snapshot before it replaces the cluster's data. A
- * snapshot is a memory file with checksums that contains all messages.
+ * snapshot has checksums, and contains all messages.
  */
 
 import { closeSync, mkdirSync, openSync, statSync } from 'node:fs';
@@ -14,9 +14,9 @@ import { metadataDirectory } from '../../broker/storage/nodeDirectory.ts';
 import { metaPropertiesName } from '../../broker/storage/nodeFiles.ts';
 import type { StoredFiles } from '../../broker/storage/storage.ts';
 import type { StorageLoss } from '../control.ts';
-import { listMemoryFile, type MemoryFileContents, saveCompleteFile } from './memoryFile.ts';
-import { type InitialDisks, recoverMemoryFile } from './recoverMemoryFile.ts';
+import { type InitialDisks, recoverSnapshot } from './recoverSnapshot.ts';
 import { requireWithinLimit } from './requireWithinLimit.ts';
+import { listSnapshotFile, type SnapshotFileContents, saveCompleteFile } from './snapshotFormat.ts';
 import { StorageError } from './storageError.ts';
 
 export type ExportedCluster = ReadonlyMap<number, ExportedDisk>;
@@ -80,18 +80,18 @@ export function writeSnapshot(path: string, nodes: ExportedCluster): void {
 export async function streamSnapshot<Result>(
   path: string,
   target: SnapshotTarget,
-  use: (contents: MemoryFileContents, metadata: InitialDisks) => Promise<Result>,
+  use: (contents: SnapshotFileContents, metadata: InitialDisks) => Promise<Result>,
 ): Promise<Result> {
   let file: number | undefined;
   try {
     if (!statSync(path).isFile()) throw new Error('The path is not a file.');
     file = retryWhileBusySync(() => openSync(path, 'r'));
-    const contents = validate(listMemoryFile(file), target);
+    const contents = validate(listSnapshotFile(file), target);
     // Unusable metadata would fail the start, after the current data has been replaced.
     const metadata = new Map(
       Array.from(contents.nodes, ([nodeId, files]) => [nodeId, selectMetadata(files)]),
     );
-    const disks = recoverMemoryFile({ ...contents, nodes: metadata }, target.nodeIds, target.log);
+    const disks = recoverSnapshot({ ...contents, nodes: metadata }, target.nodeIds, target.log);
     return await use(contents, disks);
   } catch (error) {
     if (error instanceof StorageError) throw error;
@@ -109,9 +109,9 @@ export function selectMetadata(files: StoredFiles): StoredFiles {
 }
 
 function validate(
-  contents: MemoryFileContents | undefined,
+  contents: SnapshotFileContents | undefined,
   { nodeIds, limitBytes }: SnapshotTarget,
-): MemoryFileContents {
+): SnapshotFileContents {
   const paths = [...(contents?.nodes.values() ?? [])].flatMap((files) => [...files.keys()]);
   if (contents === undefined || !paths.every((name) => nodeFilePath.test(name)))
     throw new Error('The file is damaged or is not a snapshot. Use another snapshot.');

@@ -5,7 +5,7 @@ import { errorMessage } from '../../../base/errors.ts';
 import type { ServerOptions } from '../../../cluster/server/control.ts';
 import { type ClusterDataPaths, listDataDirectories } from './dataPaths.ts';
 import type { ClusterFailure, EmbeddedCluster, StartResult } from './embeddedCluster.ts';
-import { isLockedByOtherProcess, requestHandOver } from './handOver.ts';
+import { requestHandOver } from './handOver.ts';
 import type { DataPlace, LifecycleHost, PlanRequest } from './lifecycleHost.ts';
 import {
   type LifecycleCommand,
@@ -13,8 +13,9 @@ import {
   type LifecycleStep,
   lifecycleTable,
 } from './lifecycleTable.ts';
+import { convertOldSave } from './oldSave/convertOldSave.ts';
 import type { RunTracker } from './runTracker.ts';
-import { type SavedData, SavedDataStore } from './savedDataStore.ts';
+import { deleteSavedData, readSavedData, type SavedData } from './savedData.ts';
 import { withFallbackPorts } from './serverOptions.ts';
 
 export interface LaunchOptions {
@@ -40,7 +41,6 @@ export class ClusterLifecycle {
   readonly #paths: ClusterDataPaths;
   readonly #tracker: RunTracker;
   readonly #host: LifecycleHost;
-  readonly #store: SavedDataStore;
   #queue = new TaskQueue();
   #commands = new AbortController();
   #options: ServerOptions | undefined;
@@ -51,7 +51,6 @@ export class ClusterLifecycle {
     this.#paths = paths;
     this.#tracker = tracker;
     this.#host = host;
-    this.#store = new SavedDataStore(paths, (conversion) => embedded.convertData(conversion));
   }
 
   get state(): LifecycleState {
@@ -137,7 +136,7 @@ export class ClusterLifecycle {
   }
 
   async #refreshSavedData(): Promise<void> {
-    this.#savedData = await this.#store.describe();
+    this.#savedData = await readSavedData(this.#paths);
     this.#host.onDidChangeSavedData();
   }
 
@@ -159,7 +158,7 @@ export class ClusterLifecycle {
         await this.#embedded.stop();
         return await this.#tracker.markEnded();
       case 'deleteSaved':
-        return await this.#store.delete();
+        return await deleteSavedData(this.#paths);
     }
   }
 
@@ -171,14 +170,13 @@ export class ClusterLifecycle {
       signal.throwIfAborted();
       if (bootstrapServers.length > 0) return await this.#host.attach(bootstrapServers);
     }
-    if (this.#store.hasMemoryFile) {
-      for (const directory of listDataDirectories(this.#paths))
-        if (await isLockedByOtherProcess(directory))
-          throw new Error('Another window or process is using the saved data.');
-      signal.throwIfAborted();
-      const notify = this.#host.notify.bind(this.#host);
-      await this.#store.convertMemoryFile({ prefersDisk: this.#host.hasSelectedDisk(), notify, signal });
-    }
+    await convertOldSave({
+      paths: this.#paths,
+      prefersDisk: () => this.#host.hasSelectedDisk(),
+      signal,
+      copy: (conversion) => this.#embedded.convertData(conversion),
+      notify: (notice) => this.#host.notify(notice),
+    });
     await this.#start({ place, previous }, launch);
   }
 
@@ -238,7 +236,7 @@ export class ClusterLifecycle {
     if (choice === undefined) return;
     if (choice === 'keep') return await this.#start({ place, brokerCount: storedCount }, launch);
     launch.signal.throwIfAborted();
-    await this.#store.delete();
+    await deleteSavedData(this.#paths);
     await this.#refreshSavedData();
     await this.#start({ place }, launch);
   }

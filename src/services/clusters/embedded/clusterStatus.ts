@@ -3,7 +3,7 @@
 import { describeFullCluster } from '../../../base/kafka/limitStatus.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { ClusterSecurity } from '../../../client/model.ts';
-import type { MemoryStatus, NodeStatus, RegistryStatus } from '../../../cluster/server/control.ts';
+import type { NodeStatus, RegistryStatus, UsageStatus } from '../../../cluster/server/control.ts';
 import type { SavedCluster } from '../../savedClusters/savedCluster.ts';
 import type { AttachedCluster } from './attachedClusterMonitor.ts';
 import type { ServiceStatus } from './clusterControl.ts';
@@ -11,7 +11,7 @@ import { formatMemoryUsage } from './describeUsage.ts';
 import type { ClusterFailure } from './embeddedCluster.ts';
 import { hasFault } from './hasFault.ts';
 import { hasRunningMajority } from './majority.ts';
-import type { SavedData } from './savedDataStore.ts';
+import type { SavedData } from './savedData.ts';
 
 /** The reason why the last start could not open a port. */
 export interface PortConflict {
@@ -42,7 +42,7 @@ export type ClusterStatus =
       readonly isTemporary?: boolean;
       readonly bootstrapServers: readonly string[];
       readonly nodes: readonly NodeStatus[];
-      readonly memory: MemoryStatus | undefined;
+      readonly memory: UsageStatus | undefined;
       /** Omitted if the registry is disabled in the settings. */
       readonly schemaRegistry?: RegistryStatus;
     }
@@ -127,7 +127,7 @@ function plainView(text: string, tooltip: string): StatusBarView {
 
 interface RunningCluster extends ServiceStatus {
   readonly bootstrapServers: readonly string[];
-  readonly memory?: MemoryStatus | undefined;
+  readonly memory?: UsageStatus | undefined;
 }
 
 function attachedView(

@@ -70,7 +70,7 @@ function listCopies(source: WindowFiles, target: WindowFiles): readonly Director
   const to = resolveDataPaths(target.directory);
   return [
     { from: from.dataDirectory, to: to.dataDirectory },
-    { from: dirname(from.memoryFile), to: dirname(to.memoryFile) },
+    { from: dirname(from.oldSaveFile), to: dirname(to.oldSaveFile) },
     { from: from.snapshotDirectory, to: to.snapshotDirectory },
   ];
 }

@@ -11,7 +11,7 @@ export interface ClusterDataPaths {
   /** The data directory of a stored cluster. */
   readonly dataDirectory: string;
   /** The file to which version 0.15 and earlier saved a cluster in memory. It has its own directory. */
-  readonly memoryFile: string;
+  readonly oldSaveFile: string;
   /** The directory of the named snapshots. */
   readonly snapshotDirectory: string;
 }
@@ -20,14 +20,14 @@ export interface ClusterDataPaths {
 export function resolveDataPaths(storage: string): ClusterDataPaths {
   return {
     dataDirectory: resolveDirectory(storage, 'cluster'),
-    memoryFile: join(resolveDirectory(storage, 'memory'), 'saved'),
+    oldSaveFile: join(resolveDirectory(storage, 'memory'), 'saved'),
     snapshotDirectory: resolveDirectory(storage, 'snapshots'),
   };
 }
 
 /** Returns the directories that can have the cluster's data and its lock. */
-export function listDataDirectories({ dataDirectory, memoryFile }: ClusterDataPaths): readonly string[] {
-  return [dataDirectory, dirname(memoryFile)];
+export function listDataDirectories({ dataDirectory, oldSaveFile }: ClusterDataPaths): readonly string[] {
+  return [dataDirectory, dirname(oldSaveFile)];
 }
 
 /** The prefix avoids the file names that Windows reserves, such as `con`. */

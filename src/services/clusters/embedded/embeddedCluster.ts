@@ -9,12 +9,12 @@ import type { PortDenial } from '../../../base/process/describePortDenial.ts';
 import type {
   DataConversion,
   DataRequest,
-  MemoryStatus,
   MessagePosition,
   NodeRequest,
   NodeStatus,
   RegistryStatus,
   ServerOptions,
+  UsageStatus,
 } from '../../../cluster/server/control.ts';
 import type { NamingPolicy } from '../../../formats/naming/policy.ts';
 import {
@@ -35,7 +35,7 @@ type EmbeddedState =
       readonly kind: 'running';
       readonly nodes: readonly NodeStatus[];
       /** Undefined until the cluster first reports it. */
-      readonly memory: MemoryStatus | undefined;
+      readonly memory: UsageStatus | undefined;
       readonly schemaRegistry?: RegistryStatus;
     }
   | ClusterFailure;
@@ -64,7 +64,7 @@ export class EmbeddedCluster {
   #channel: ControlChannel | undefined;
   /** A second stop waits for the first, so that the process does not end before the last write. */
   #lastStop: Promise<void> | undefined;
-  #memory: MemoryStatus | undefined;
+  #memory: UsageStatus | undefined;
   /** The IDs of the clients that were connected at the last `refreshNodes`. */
   #clients: readonly string[] = [];
   #state: EmbeddedState = { kind: 'stopped' };
@@ -252,7 +252,7 @@ export class EmbeddedCluster {
   }
 
   /** Stores the memory status. The first report can arrive while the cluster is still starting. */
-  #onMemoryChange(memory: MemoryStatus): void {
+  #onMemoryChange(memory: UsageStatus): void {
     this.#memory = memory;
     if (this.#state.kind === 'running') this.#setState({ ...this.#state, memory });
   }

@@ -68,9 +68,9 @@ export class RunTracker {
    * browser.
    */
   async #resumes({ storage }: ServerOptions): Promise<boolean> {
-    const { dataDirectory, memoryFile } = this.#paths;
+    const { dataDirectory, oldSaveFile } = this.#paths;
     // Only version 0.15 and earlier have tracked a cluster in memory.
-    const directory = storage === undefined ? dirname(memoryFile) : dataDirectory;
+    const directory = storage === undefined ? dirname(oldSaveFile) : dataDirectory;
     if (await isLockedByOtherProcess(directory)) return true;
     const summary = await readSaveSummary(directory);
     // A lock without a summary is left by a crash.

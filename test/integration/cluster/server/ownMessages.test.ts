@@ -6,7 +6,7 @@ import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { ConnectionPool } from '../../../../src/client/connection/connectionPool.ts';
 import { detectPartitioner } from '../../../../src/client/produce/send/detectPartitioner.ts';
 import { type PartitionerName, partitionForKey } from '../../../../src/client/produce/send/partitioner.ts';
-import { convertSavedData } from '../../../../src/cluster/server/storage/convertSavedData.ts';
+import { copyOldSave } from '../../../../src/cluster/server/storage/copyOldSave.ts';
 import { writeSnapshot } from '../../../../src/cluster/server/storage/snapshotFile.ts';
 import { alterPartitionReassignmentsApi } from '../../../../src/formats/protocol/messages/alterPartitionReassignments.ts';
 import { eventually } from '../../../conformance/support.ts';
@@ -38,7 +38,7 @@ describe("Eddy's own messages", () => {
     await publish(client);
     const file = inFolder('saved/cluster');
     writeSnapshot(file, server.exportData());
-    await convertSavedData({ to: 'directory', file, directory: inFolder('data') }, () => {});
+    await copyOldSave({ to: 'directory', file, directory: inFolder('data') }, () => {});
     assert.deepEqual(await (await startOnDisk('data')).client.listOwnRanges(topic), first);
   });
 

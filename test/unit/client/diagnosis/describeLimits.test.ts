@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { describeLimits } from '../../../../src/client/diagnosis/describeLimits.ts';
 import type { EddyControl } from '../../../../src/client/eddyControl.ts';
-import type { MemoryStatus } from '../../../../src/cluster/server/control.ts';
+import type { UsageStatus } from '../../../../src/cluster/server/control.ts';
 
-function describeStatus(memory: Partial<MemoryStatus>): Promise<readonly string[]> {
+function describeStatus(memory: Partial<UsageStatus>): Promise<readonly string[]> {
   const control = { request: async () => ({ memory }) } as unknown as EddyControl;
   return describeLimits({ eddy: async () => control });
 }

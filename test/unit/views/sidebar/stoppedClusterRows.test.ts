@@ -4,7 +4,7 @@ import type {
   PortConflict,
   StoppedStatus,
 } from '../../../../src/services/clusters/embedded/clusterStatus.ts';
-import type { SavedData } from '../../../../src/services/clusters/embedded/savedDataStore.ts';
+import type { SavedData } from '../../../../src/services/clusters/embedded/savedData.ts';
 import type { SavedCluster } from '../../../../src/services/savedClusters/savedCluster.ts';
 import { stoppedClusterRows } from '../../../../src/views/sidebar/stoppedClusterRows.ts';
 import { buildTree } from './buildTree.ts';

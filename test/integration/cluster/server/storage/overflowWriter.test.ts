@@ -14,7 +14,7 @@ import type { KafkaServer } from '../../../../../src/cluster/server/server.ts';
 import { startCluster } from '../../../../../src/cluster/server/startCluster.ts';
 import { OverflowWriter } from '../../../../../src/cluster/server/storage/overflowWriter.ts';
 import { prepareRestore } from '../../../../../src/cluster/server/storage/prepareRestore.ts';
-import type { InitialDisks } from '../../../../../src/cluster/server/storage/recoverMemoryFile.ts';
+import type { InitialDisks } from '../../../../../src/cluster/server/storage/recoverSnapshot.ts';
 import { writeSnapshot } from '../../../../../src/cluster/server/storage/snapshotFile.ts';
 import { NumberedTopic } from '../../../../bench/numberedTopic.ts';
 import { eventually } from '../../../../conformance/support.ts';

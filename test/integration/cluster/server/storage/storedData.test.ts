@@ -9,7 +9,7 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
 import type { ServerOptions } from '../../../../../src/cluster/server/control.ts';
-import { convertSavedData } from '../../../../../src/cluster/server/storage/convertSavedData.ts';
+import { copyOldSave } from '../../../../../src/cluster/server/storage/copyOldSave.ts';
 import {
   accounts,
   committed,
@@ -46,10 +46,7 @@ describe('stored data', () => {
 
   async function convertSave(): Promise<string> {
     const target = join(directory(), 'converted');
-    await convertSavedData(
-      { to: 'directory', file: join(directory(), 'saved'), directory: target },
-      assert.fail,
-    );
+    await copyOldSave({ to: 'directory', file: join(directory(), 'saved'), directory: target }, assert.fail);
     return target;
   }
 

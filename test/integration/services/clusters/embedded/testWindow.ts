@@ -68,7 +68,7 @@ export class TestWindow {
   }
 
   /** Writes a save with one message in `orders`, as version 0.15 did. A snapshot has the same format. */
-  async saveAsEarlierVersion(value: string, path = this.paths.memoryFile): Promise<void> {
+  async saveAsEarlierVersion(value: string, path = this.paths.oldSaveFile): Promise<void> {
     await this.run('start', { place: 'none' });
     await this.client.createTopic('orders', {});
     await this.client.produce('orders', [value]);

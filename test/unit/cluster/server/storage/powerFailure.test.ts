@@ -30,7 +30,7 @@ import { deleteTopic } from '../../broker/storage/storedNodes.ts';
 import { TestCluster } from '../../broker/testCluster.ts';
 import { cleanOnDisk } from './cleanOnDisk.ts';
 import { type DiskImage, ForgetfulDisk, writeImage } from './forgetfulDisk.ts';
-import { readMemoryFile } from './readMemoryFile.ts';
+import { readSnapshotFile } from './readSnapshotFile.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const topic = { id: 'KhO9arq8kuLj1Hsp48vkng', name: '__consumer_offsets' };
@@ -201,7 +201,7 @@ describe('a power failure with flush=os', () => {
     async function restoreAndCutPower(): Promise<DiskImage> {
       const file = join(snapshotDirectory(), 'saved');
       writeSnapshot(file, exportRunningCluster(source.cluster));
-      const { nodes } = readMemoryFile(file) ?? assert.fail();
+      const { nodes } = readSnapshotFile(file) ?? assert.fail();
       const disk = new ForgetfulDisk(directory(), fileSystem).writeBack();
       await stageRestore({ directory: directory() }, nodes, source.cluster.clusterId);
       await completeRestore(directory());

@@ -10,7 +10,7 @@ import type { Log } from '../../../../../src/cluster/broker/log/log.ts';
 import { defaultLogConfig } from '../../../../../src/cluster/broker/log/logConfig.ts';
 import type { Partition } from '../../../../../src/cluster/broker/replica/partition.ts';
 import { MessageCounter } from '../../../../../src/cluster/server/monitor/messageCounter.ts';
-import { convertSavedData } from '../../../../../src/cluster/server/storage/convertSavedData.ts';
+import { copyOldSave } from '../../../../../src/cluster/server/storage/copyOldSave.ts';
 import { Persistence } from '../../../../../src/cluster/server/storage/persistence.ts';
 import { streamSnapshot } from '../../../../../src/cluster/server/storage/snapshotFile.ts';
 import { stageRestore } from '../../../../../src/cluster/server/storage/stagedRestore.ts';
@@ -284,7 +284,7 @@ describe('a log on disk with a small cache', () => {
         stageRestore(options(), nodes, 'cluster'),
       );
     await restart(async () => {
-      await convertSavedData(conversion, () => {});
+      await copyOldSave(conversion, () => {});
     });
     assert.ok(statSync(file).size < model.sizeBytes * 1.5);
     for (const nodeId of nodeIds) log(nodeId).truncateTo(10);

@@ -1,6 +1,6 @@
 /** Tests that the status bar shows every cluster state as text, never by colour alone. */
 import assert from 'node:assert/strict';
-import type { MemoryStatus, NodeState } from '../../../../../src/cluster/server/control.ts';
+import type { NodeState, UsageStatus } from '../../../../../src/cluster/server/control.ts';
 import {
   type ClusterStatus,
   statusBarView,
@@ -13,7 +13,7 @@ function running(...states: readonly NodeState[]): ClusterStatus {
   return { kind: 'running', bootstrapServers, nodes, memory: undefined };
 }
 
-function withMemory(memory: Partial<MemoryStatus>): ClusterStatus {
+function withMemory(memory: Partial<UsageStatus>): ClusterStatus {
   const mebibyte = 1024 * 1024;
   const defaults = {
     logBytes: 0,

@@ -6,8 +6,8 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import type {
   ControlEvent,
   ControlMessage,
-  MemoryStatus,
   ServerOptions,
+  UsageStatus,
 } from '../../../../../src/cluster/server/control.ts';
 import { defaultConvention } from '../../../../../src/formats/naming/convention.ts';
 import { EmbeddedCluster } from '../../../../../src/services/clusters/embedded/embeddedCluster.ts';
@@ -22,7 +22,7 @@ const options: ServerOptions = {
   topics: [],
 };
 
-const memory: MemoryStatus = {
+const memory: UsageStatus = {
   logBytes: 0,
   residentBytes: 0,
   limitBytes: 100,

@@ -4,7 +4,6 @@ import { mkdtemp, readdir, readFile, rm, utimes, writeFile } from 'node:fs/promi
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
-import { temporaryPath } from '../../../../../src/base/storedData/memoryFilePaths.ts';
 import { SnapshotStore } from '../../../../../src/services/clusters/embedded/snapshotStore.ts';
 
 describe('the snapshot store', () => {
@@ -37,8 +36,8 @@ describe('the snapshot store', () => {
 
   it('deletes the file that a crashed worker has left', async () => {
     const crash = async (path: string): Promise<void> => {
-      await writeFile(temporaryPath(path), 'part');
-      await utimes(temporaryPath(path), 1, 1);
+      await writeFile(`${path}.tmp`, 'part');
+      await utimes(`${path}.tmp`, 1, 1);
       throw new Error('crashed');
     };
     await assert.rejects(store.save('a', crash), /crashed/);

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { lockFileName } from '../../../../../src/base/storedData/lockHolder.ts';
-import { temporaryPath } from '../../../../../src/base/storedData/memoryFilePaths.ts';
 import {
   type ClusterDataPaths,
   resolveDataPaths,
@@ -26,7 +25,7 @@ const endedPid = 2 ** 31 - 4;
 describe('stored data', () => {
   const directory = temporaryDirectory();
   let paths: ClusterDataPaths;
-  const lockMemory = () => createFile(join(dirname(paths.memoryFile), lockFileName), `${process.ppid} - -`);
+  const lockMemory = () => createFile(join(dirname(paths.oldSaveFile), lockFileName), `${process.ppid} - -`);
   const hasData = () => listStoredData(paths).length > 0;
   const isInUse = async () => (await findLockHolder(listStoredData(paths))) !== undefined;
 
@@ -39,7 +38,7 @@ describe('stored data', () => {
   });
 
   it('finds the save of an earlier version, and the process that holds its lock', async () => {
-    await createFile(temporaryPath(paths.memoryFile));
+    await createFile(`${paths.oldSaveFile}.tmp`);
     assert.deepEqual([hasData(), await isInUse()], [true, false]);
     await lockMemory();
     assert.equal(await isInUse(), true);

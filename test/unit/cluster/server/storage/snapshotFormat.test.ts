@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { Disk } from '../../../../../src/cluster/broker/disk.ts';
 import { defaultLogConfig } from '../../../../../src/cluster/broker/log/logConfig.ts';
 import { type ExportedDisk, exportDisk } from '../../../../../src/cluster/broker/storage/exportDisk.ts';
-import { saveCompleteFile } from '../../../../../src/cluster/server/storage/memoryFile.ts';
+import { saveCompleteFile } from '../../../../../src/cluster/server/storage/snapshotFormat.ts';
 import { encodeBatch } from '../../../../../src/formats/protocol/records.ts';
 import { useFileSystemDoubles } from '../../../fileSystemDoubles.ts';
 import { noon } from '../../broker/log/batches.ts';
-import { readMemoryFile } from './readMemoryFile.ts';
+import { readSnapshotFile } from './readSnapshotFile.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const orders = { id: 'KhO9arq8kuLj1Hsp48vkng', name: 'orders' };
@@ -44,7 +44,7 @@ describe('saveCompleteFile', () => {
 
   /** Returns the topic and base offset of each non-empty segment that is restored for a node. */
   function readSegments(node: number): readonly string[] {
-    const files = [...(readMemoryFile(file())?.nodes.get(node) ?? [])];
+    const files = [...(readSnapshotFile(file())?.nodes.get(node) ?? [])];
     const logs = files.filter(([path, { bytes }]) => path.endsWith('.log') && bytes.length > 0);
     return logs.map(([path]) => path.replace(/-0\/0+(?=\d)/, ' ')).sort();
   }
@@ -54,7 +54,7 @@ describe('saveCompleteFile', () => {
     write();
     assert.deepEqual([readSegments(1), readSegments(2)], [['orders 0.log'], ['orders 0.log']]);
     const path = 'orders-0/00000000000000000000.log';
-    const [first, second] = [...(readMemoryFile(file())?.nodes.values() ?? [])].map((files) =>
+    const [first, second] = [...(readSnapshotFile(file())?.nodes.values() ?? [])].map((files) =>
       files.get(path),
     );
     assert.ok(first);

@@ -1,7 +1,7 @@
 /** Tests when the usage of the limits is reported, and its log lines. */
 import assert from 'node:assert/strict';
 import type { LimitUsage } from '../../../../../src/base/kafka/limitStatus.ts';
-import { MemoryMonitor } from '../../../../../src/cluster/server/events/memoryMonitor.ts';
+import { UsageMonitor } from '../../../../../src/cluster/server/events/usageMonitor.ts';
 
 const mebibyte = 2 ** 20;
 const inMemory = { limitBytes: 16 * mebibyte, heldBytes: mebibyte };
@@ -9,11 +9,11 @@ const inFiles = { ...inMemory, diskBytes: 3, overflow: { limitBytes: 64 * mebiby
 
 /** Returns the lines of each report, one second apart. */
 function report(...usages: readonly LimitUsage[]): readonly (readonly string[] | undefined)[] {
-  const monitor = new MemoryMonitor();
+  const monitor = new UsageMonitor();
   return usages.map((usage, index) => monitor.check(usage, index * 1_000)?.lines);
 }
 
-describe('MemoryMonitor', () => {
+describe('UsageMonitor', () => {
   it('reports a change of at least 1 MiB in memory or in files', () => {
     const grown = [1, mebibyte].map((bytes) => ({ ...inMemory, heldBytes: mebibyte + bytes }));
     assert.deepEqual(report(inMemory, ...grown), [[], undefined, []]);
@@ -21,7 +21,7 @@ describe('MemoryMonitor', () => {
   });
 
   it('reports at most once per second', () => {
-    const monitor = new MemoryMonitor();
+    const monitor = new UsageMonitor();
     monitor.check(inMemory, 0);
     assert.equal(monitor.check(inFiles, 999), undefined);
   });

@@ -1,4 +1,4 @@
-/** Recovers the disks of a temporary cluster from the contents of a memory file. */
+/** Recovers the disks of a temporary cluster from the contents of a snapshot. */
 
 import { codecs } from '../../../formats/compression/codecs.ts';
 import type { Disk } from '../../broker/disk.ts';
@@ -10,8 +10,8 @@ import type { Storage } from '../../broker/storage/storage.ts';
 import { readStoredClusterId } from '../../broker/storage/storedClusterId.ts';
 import { newClusterId } from '../clusterId.ts';
 import type { StorageLoss } from '../control.ts';
-import type { MemoryFileContents } from './memoryFile.ts';
 import type { OverflowWriter } from './overflowWriter.ts';
+import type { SnapshotFileContents } from './snapshotFormat.ts';
 
 /** The recovered disks from which a cluster starts. */
 export interface InitialDisks {
@@ -26,17 +26,17 @@ export interface InitialDisks {
 export type LogFunction = (message: string, loss?: StorageLoss) => void;
 
 /** @throws RecoveryError if the files do not belong to these nodes */
-export function recoverMemoryFile(
-  fileContents: MemoryFileContents,
+export function recoverSnapshot(
+  fileContents: SnapshotFileContents,
   nodeIds: readonly number[],
   log: LogFunction,
 ): InitialDisks {
-  return runSteps(recoverMemoryFileInSteps(fileContents, nodeIds, log, undefined));
+  return runSteps(recoverSnapshotInSteps(fileContents, nodeIds, log, undefined));
 }
 
 /** Moves the segments that are not loaded into the files of `writer`. Yields whenever it may write them. */
-export function* recoverMemoryFileInSteps(
-  fileContents: MemoryFileContents,
+export function* recoverSnapshotInSteps(
+  fileContents: SnapshotFileContents,
   nodeIds: readonly number[],
   log: LogFunction,
   writer: OverflowWriter | undefined,

@@ -1,6 +1,6 @@
 /**
- * Reads and writes the memory file, which is the format of snapshots. The file has the brokers' files first
- * and a table of contents at the end, like a ZIP archive, so an incomplete file is always detected.
+ * Reads and writes snapshots, whose format the saves of version 0.15 share. A file has the brokers' files
+ * first and a table of contents at the end, like a ZIP archive, so an incomplete file is always detected.
  */
 import { createHash } from 'node:crypto';
 import { closeSync, fstatSync, fsyncSync, openSync, writeSync } from 'node:fs';
@@ -8,7 +8,6 @@ import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { renameSync, rmSync } from '../../../base/files/retryingFs.ts';
 import { retryWhileBusySync } from '../../../base/files/retryWhileBusy.ts';
-import { temporaryPath } from '../../../base/storedData/memoryFilePaths.ts';
 import { crc32c } from '../../../formats/protocol/crc32c.ts';
 import { FileSegment } from '../../broker/log/fileSegment.ts';
 import { type LogSegment, segmentParts } from '../../broker/log/segment.ts';
@@ -17,7 +16,7 @@ import { fileParts, type StoredFile, type StoredFiles } from '../../broker/stora
 import { requireRoomForCopy } from './diskSpace.ts';
 import { readFully } from './readFileRange.ts';
 
-export interface MemoryFileContents {
+export interface SnapshotFileContents {
   readonly nodes: ReadonlyMap<number, StoredFiles>;
   /**
    * The number of messages that version 0.15 or earlier had no time or space to save, by topic. These are
@@ -63,17 +62,18 @@ export function saveCompleteFile(path: string, nodes: ReadonlyMap<number, Export
   const segments = listSharedSegments(nodes);
   const sizeBytes = segments.reduce((sum, { segment }) => sum + segment.sizeBytes, 0);
   requireRoomForCopy(dirname(path), sizeBytes);
+  const temporaryPath = `${path}.tmp`;
   try {
-    const file = retryWhileBusySync(() => openSync(temporaryPath(path), 'w'));
+    const file = retryWhileBusySync(() => openSync(temporaryPath, 'w'));
     try {
       writeAll(file, nodes, segments);
       fsyncSync(file);
     } finally {
       closeSync(file);
     }
-    renameSync(temporaryPath(path), path);
+    renameSync(temporaryPath, path);
   } finally {
-    rmSync(temporaryPath(path), { force: true });
+    rmSync(temporaryPath, { force: true });
   }
 }
 
@@ -81,7 +81,7 @@ export function saveCompleteFile(path: string, nodes: ReadonlyMap<number, Export
  * Returns undefined if the file is incomplete, or a checksum does not match. The contents are not loaded.
  * They are readable until the caller closes `file`.
  */
-export function listMemoryFile(file: number): MemoryFileContents | undefined {
+export function listSnapshotFile(file: number): SnapshotFileContents | undefined {
   const table = readTable(file);
   if (table === undefined) return undefined;
   const { size } = fstatSync(file);

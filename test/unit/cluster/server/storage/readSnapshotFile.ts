@@ -2,15 +2,15 @@
 import assert from 'node:assert/strict';
 import { closeSync, openSync } from 'node:fs';
 import type { StoredFile, StoredFiles } from '../../../../../src/cluster/broker/storage/storage.ts';
-import { listMemoryFile } from '../../../../../src/cluster/server/storage/memoryFile.ts';
+import { listSnapshotFile } from '../../../../../src/cluster/server/storage/snapshotFormat.ts';
 
 /** Returns the files by node. Nodes with the same entry have the same object. */
-export function readMemoryFile(
+export function readSnapshotFile(
   path: string,
 ): { readonly nodes: ReadonlyMap<number, StoredFiles> } | undefined {
   const descriptor = openSync(path, 'r');
   try {
-    const contents = listMemoryFile(descriptor);
+    const contents = listSnapshotFile(descriptor);
     const loaded = new Map<StoredFile, StoredFile>();
     const load = (file: StoredFile): StoredFile => {
       if (!loaded.has(file)) loaded.set(file, { bytes: file.bytes, modified: file.modified });

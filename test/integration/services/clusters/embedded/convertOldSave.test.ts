@@ -10,12 +10,12 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { displacedPath, temporaryPath } from '../../../../../src/base/storedData/memoryFilePaths.ts';
+import { displacedPath } from '../../../../../src/base/storedData/oldSavePaths.ts';
 import { writeSaveSummary } from '../../../../../src/base/storedData/saveSummary.ts';
-import { convertSavedData } from '../../../../../src/cluster/server/storage/convertSavedData.ts';
+import { copyOldSave } from '../../../../../src/cluster/server/storage/copyOldSave.ts';
 import { crc32c } from '../../../../../src/formats/protocol/crc32c.ts';
 import { toSnapshotPath } from '../../../../../src/services/clusters/embedded/dataPaths.ts';
-import { SavedDataStore } from '../../../../../src/services/clusters/embedded/savedDataStore.ts';
+import { convertOldSave } from '../../../../../src/services/clusters/embedded/oldSave/convertOldSave.ts';
 import { readAppliedFile, writeAppliedFile } from '../../../../../src/services/project/appliedFile.ts';
 import { temporaryDirectory } from '../../../../unit/cluster/server/storage/temporaryDirectory.ts';
 import { useFileSystemDoubles } from '../../../../unit/fileSystemDoubles.ts';
@@ -33,7 +33,7 @@ describe('the save of an earlier version', () => {
   beforeEach(async () => {
     window = new TestWindow(root());
     faults = new LifecycleFaults(window, fileSystem);
-    file = window.paths.memoryFile;
+    file = window.paths.oldSaveFile;
     await window.saveAsEarlierVersion('saved');
   });
 
@@ -73,7 +73,7 @@ describe('the save of an earlier version', () => {
     writeSaveSummary(dirname(file), summary);
     await window.open();
     assert.deepEqual([window.lifecycle.state, window.lifecycle.savedData], ['stopped', { summary }]);
-    window.workspaceState.set('eddy.cluster.inMemory', { ports: [0], memoryFile: file });
+    window.workspaceState.set('eddy.cluster.inMemory', { ports: [0], oldSaveFile: file });
     await window.open();
     await assertConverted();
   });
@@ -151,25 +151,29 @@ describe('the save of an earlier version', () => {
   });
 
   describe('if another window converts it at the same time', () => {
-    /** Returns a store whose conversions begin just after the other window has deleted the save. */
-    function createDelayedStore(): SavedDataStore {
-      return new SavedDataStore(window.paths, async (conversion) => {
-        rmSync(dirname(file), { recursive: true, force: true });
-        return await convertSavedData(conversion, () => {});
+    /** Begins each copy just after the other window has deleted the save. */
+    function convertLate(): Promise<void> {
+      return convertOldSave({
+        paths: window.paths,
+        prefersDisk: () => false,
+        signal: new AbortController().signal,
+        notify: () => {},
+        async copy(conversion) {
+          rmSync(dirname(file), { recursive: true, force: true });
+          return await copyOldSave(conversion, () => {});
+        },
       });
     }
 
-    const options = { prefersDisk: false, signal: new AbortController().signal, notify: () => {} };
-
     it('is not reported as damaged', async () => {
-      await assert.rejects(createDelayedStore().convertMemoryFile(options), /^StorageError: Another window/);
+      await assert.rejects(convertLate(), /^StorageError: Another window/);
     });
 
     it('keeps the converted data', async () => {
       const endFailures = fileSystem.fail('rename', /memory$/, 'EIO');
       await window.run('start');
       endFailures();
-      await Promise.allSettled([createDelayedStore().convertMemoryFile(options)]);
+      await Promise.allSettled([convertLate()]);
       await window.run('start');
       assert.ok((await window.client.topics()).includes('orders'));
     });
@@ -177,7 +181,7 @@ describe('the save of an earlier version', () => {
     it('changes nothing after the other window has finished', async () => {
       await window.run('start');
       await window.run('stop');
-      await createDelayedStore().convertMemoryFile(options);
+      await convertLate();
       await window.run('start');
       await assertConverted();
     });
@@ -223,20 +227,20 @@ describe('the save of an earlier version', () => {
   });
 
   it('is replaced by a newer save that was not renamed', async () => {
-    await window.saveAsEarlierVersion('newer', temporaryPath(file));
+    await window.saveAsEarlierVersion('newer', `${file}.tmp`);
     assert.deepEqual(await window.run('start'), []);
     await assertConverted('newer');
   });
 
   it('is used with a warning if the newer save was interrupted', async () => {
-    writeFileSync(temporaryPath(file), 'half a file');
+    writeFileSync(`${file}.tmp`, 'half a file');
     assert.match((await window.run('start')).join(), /^lost: the last save was interrupted/);
     await assertConverted();
   });
 
   it('becomes a snapshot if the newer save lacks messages', async () => {
-    await window.saveAsEarlierVersion('newer', temporaryPath(file));
-    declareMissing(temporaryPath(file), [['payments', 3]]);
+    await window.saveAsEarlierVersion('newer', `${file}.tmp`);
+    declareMissing(`${file}.tmp`, [['payments', 3]]);
     assert.deepEqual(await window.run('start'), [
       'lost: payments: the oldest 3 messages were not saved because of the time or size limit',
       'snapshotAdded complete-1',

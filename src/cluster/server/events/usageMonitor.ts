@@ -12,12 +12,12 @@ const intervalMs = 1_000;
 /** The time between two checks while nothing changes. */
 const idleIntervalMs = 100;
 
-interface MemoryReport {
+interface UsageReport {
   /** The lines for the output channel. */
   readonly lines: readonly string[];
 }
 
-export class MemoryMonitor {
+export class UsageMonitor {
   #lastReported: LimitUsage | undefined;
   #nextReportMs = Number.NEGATIVE_INFINITY;
 
@@ -27,7 +27,7 @@ export class MemoryMonitor {
   }
 
   /** Returns undefined if nothing has changed or the last report is too recent. */
-  check(usage: LimitUsage, now: number): MemoryReport | undefined {
+  check(usage: LimitUsage, now: number): UsageReport | undefined {
     const lastReported = this.#lastReported;
     if (!this.isDue(now)) return undefined;
     this.#nextReportMs = now + idleIntervalMs;

@@ -1,14 +1,14 @@
 /**
  * Converts the saved file of version 0.15 or earlier to a data directory, or a data directory to a snapshot.
- * The target appears in one step, so a full disk or a crash never leaves half a copy. The caller deletes the
- * source afterwards.
+ * The target appears in one step, so a full disk or a crash never leaves half a copy. The caller deletes
+ * the source afterwards.
  */
-import { closeSync, existsSync, openSync } from 'node:fs';
+import { closeSync, openSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { flushDirectory } from '../../../base/files/flush.ts';
 import { readdir, rename } from '../../../base/files/retryingFs.ts';
 import { retryWhileBusy } from '../../../base/files/retryWhileBusy.ts';
-import { displacedPath, listMemoryFiles } from '../../../base/storedData/memoryFilePaths.ts';
+import { displacedPath, listOldSaves } from '../../../base/storedData/oldSavePaths.ts';
 import { formatSize } from '../../../base/text/formatSize.ts';
 import type { Disk } from '../../broker/disk.ts';
 import { strayPattern } from '../../broker/storage/nodeDirectory.ts';
@@ -17,9 +17,9 @@ import type { DataConversion } from '../control.ts';
 import { nodeDirectoryName, readNodeFiles } from './dataDirectory.ts';
 import { DirectoryLock } from './directoryLock.ts';
 import { DirectoryRecovery } from './directoryRecovery.ts';
-import { listMemoryFile, type MemoryFileContents, saveCompleteFile } from './memoryFile.ts';
-import { type LogFunction, recoverMemoryFile } from './recoverMemoryFile.ts';
+import { type LogFunction, recoverSnapshot } from './recoverSnapshot.ts';
 import { exportCluster, selectMetadata } from './snapshotFile.ts';
+import { listSnapshotFile, type SnapshotFileContents, saveCompleteFile } from './snapshotFormat.ts';
 import { completeRestore, stageRestore } from './stagedRestore.ts';
 import { StorageError } from './storageError.ts';
 
@@ -27,7 +27,7 @@ import { StorageError } from './storageError.ts';
  * Returns the cluster's ID.
  * @throws StorageError if the source is unusable, or the target cannot be written
  */
-export async function convertSavedData(conversion: DataConversion, log: LogFunction): Promise<string> {
+export async function copyOldSave(conversion: DataConversion, log: LogFunction): Promise<string> {
   const { to, file, directory } = conversion;
   const locks: DirectoryLock[] = [];
   try {
@@ -43,7 +43,7 @@ export async function convertSavedData(conversion: DataConversion, log: LogFunct
 }
 
 async function copyToDirectory({ file, directory }: DataConversion, log: LogFunction): Promise<string> {
-  const paths = listMemoryFiles(file).filter(existsSync);
+  const paths = listOldSaves(file);
   if (paths.length === 0)
     throw new StorageError('EBUSY', 'Another window has converted the saved data. Start the cluster again.');
   for (const [index, path] of paths.entries()) {
@@ -65,27 +65,27 @@ async function copyToDirectory({ file, directory }: DataConversion, log: LogFunc
 
 async function withContents<Result>(
   path: string,
-  read: (contents: MemoryFileContents | undefined) => Result | Promise<Result>,
+  read: (contents: SnapshotFileContents | undefined) => Result | Promise<Result>,
 ): Promise<Result> {
   const file = await retryWhileBusy(() => openSync(path, 'r'));
   try {
-    return await read(listMemoryFile(file));
+    return await read(listSnapshotFile(file));
   } finally {
     closeSync(file);
   }
 }
 
-function hasAllMessages(contents: MemoryFileContents | undefined): boolean {
+function hasAllMessages(contents: SnapshotFileContents | undefined): boolean {
   return contents !== undefined && [...contents.missing.values()].every((count) => count === 0);
 }
 
 async function writeDirectory(
-  { nodes, missing }: MemoryFileContents,
+  { nodes, missing }: SnapshotFileContents,
   directory: string,
   log: LogFunction,
 ): Promise<string> {
   const metadata = new Map(Array.from(nodes, ([nodeId, files]) => [nodeId, selectMetadata(files)]));
-  const { clusterId } = recoverMemoryFile({ nodes: metadata, missing }, [...nodes.keys()], log);
+  const { clusterId } = recoverSnapshot({ nodes: metadata, missing }, [...nodes.keys()], log);
   try {
     await stageRestore({ directory }, nodes, clusterId);
   } catch (error) {
