@@ -4,6 +4,7 @@
  */
 
 import * as vscode from 'vscode';
+import { errorMessage } from '../../base/errors.ts';
 import { listStoredData, requireUnlocked } from '../../services/clusters/embedded/storedData.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { showNotice } from '../common/showNotice.ts';
@@ -22,7 +23,13 @@ export async function deleteStoredData(local: LocalCluster): Promise<void> {
     void showNotice('info', noDataMessage);
     return;
   }
-  await requireUnlocked(directories, vscode.l10n);
+  try {
+    await requireUnlocked(directories, vscode.l10n);
+  } catch (error) {
+    // An error notification would hide the remedy after its first line.
+    void showNotice('warning', errorMessage(error));
+    return;
+  }
   const question = vscode.l10n.t('Delete all stored data of the embedded cluster?');
   const detail = vscode.l10n.t(
     'All topics, messages, consumer groups, offsets, and schemas of this workspace are deleted permanently.',
