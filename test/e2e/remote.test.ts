@@ -272,9 +272,10 @@ describe('remote cluster', function () {
   it('prompts before attaching to a cluster on another machine', async () => {
     await runCommand(page, 'Eddy: Stop Cluster');
     await page.getByRole('treeitem', { name: /^Embedded cluster.*not started/ }).waitFor();
-    const hostnameStub = join(certificates, 'elsewhere.cjs');
-    writeFileSync(hostnameStub, "require('node:os').hostname = () => 'dev-box';\n");
-    await startBrokerWithNodeArgs(['--require', hostnameStub], String(port));
+    const machineStub = join(certificates, 'elsewhere.cjs');
+    const helper = JSON.stringify(join(import.meta.dirname, '../integration/imitateOtherMachine.ts'));
+    writeFileSync(machineStub, `require(${helper}).imitateOtherMachine('dev-box');\n`);
+    await startBrokerWithNodeArgs(['--require', machineStub], String(port));
     await runCommand(page, 'Eddy: Start Cluster');
     const prompt = page.locator('.notification-toast', { hasText: 'Eddy on another machine, dev-box' });
     await prompt.waitFor();

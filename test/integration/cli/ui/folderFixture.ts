@@ -1,7 +1,5 @@
 /** Runs dashboard sessions on the services of `eddy ui`, with real brokers and without a browser. */
 import assert from 'node:assert/strict';
-import { syncBuiltinESMExports } from 'node:module';
-import os from 'node:os';
 import { FolderScan } from '../../../../src/analysis/workspace/folderScan.ts';
 import type { FolderScanner } from '../../../../src/analysis/workspace/workspaceIndex.ts';
 import { createFormattingLocalizer } from '../../../../src/base/formattingLocalizer.ts';
@@ -17,22 +15,20 @@ import type { DashboardHost, PickEntry } from '../../../../src/views/dashboard/h
 import { cleanUp, eventually } from '../../../conformance/support.ts';
 import { installedGrammars } from '../../../unit/analysis/workspace/analysis/installedGrammars.ts';
 import { TestFolder } from '../../../unit/analysis/workspace/testFolder.ts';
+import { imitateOtherMachine } from '../../imitateOtherMachine.ts';
 
 interface OpenOptions extends Partial<FolderServicesOptions> {
   /** Unlike a real tab, a test's session does not poll by itself, so it would miss a late connection. */
   readonly waitsForProbe?: boolean;
 }
 
-/** Starts a cluster that reports another host name, like one behind a tunnel. */
+/** Starts a cluster that reports another machine, like one behind a tunnel. */
 export async function onOtherMachine<Result>(start: () => Promise<Result>): Promise<Result> {
-  const { hostname } = os;
-  os.hostname = () => 'staging';
-  syncBuiltinESMExports();
+  const restore = imitateOtherMachine('staging');
   try {
     return await start();
   } finally {
-    os.hostname = hostname;
-    syncBuiltinESMExports();
+    restore();
   }
 }
 
