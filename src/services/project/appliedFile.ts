@@ -43,6 +43,6 @@ export async function writeAppliedFile(
   { path, content, baseline }: AppliedFile,
 ): Promise<void> {
   const target = join(directory, fileName);
-  await makeDirectory(directory);
+  await makeDirectory(directory, 0o700);
   await replaceFile(target, JSON.stringify({ path, content, baseline }), { mode: 0o600 });
 }

@@ -6,6 +6,7 @@ import {
   readFileSync,
   renameSync,
   rmSync,
+  statSync,
   truncateSync,
   writeFileSync,
 } from 'node:fs';
@@ -17,6 +18,7 @@ import { crc32c } from '../../../../../src/formats/protocol/crc32c.ts';
 import { toSnapshotPath } from '../../../../../src/services/clusters/embedded/dataPaths.ts';
 import { convertOldSave } from '../../../../../src/services/clusters/embedded/oldSave/convertOldSave.ts';
 import { readAppliedFile, writeAppliedFile } from '../../../../../src/services/project/appliedFile.ts';
+import { requireFeature } from '../../../../requireFeature.ts';
 import { temporaryDirectory } from '../../../../unit/cluster/server/storage/temporaryDirectory.ts';
 import { useFileSystemDoubles } from '../../../../unit/fileSystemDoubles.ts';
 import { LifecycleFaults } from './lifecycleFaults.ts';
@@ -66,6 +68,13 @@ describe('the save of an earlier version', () => {
     assert.equal(await window.client.committed('billing', 'orders'), 1);
     assert.deepEqual(await readAppliedFile(window.paths.dataDirectory), applied);
     assert.ok(existsSync(join(window.paths.dataDirectory, '.seeded')));
+  });
+
+  it('is converted into a private directory, also with an applied cluster file', async function () {
+    requireFeature(this, 'fileModes');
+    await writeAppliedFile(dirname(file), { content: { brokers: 1 } });
+    await window.run('start');
+    assert.equal(statSync(window.paths.dataDirectory).mode & 0o777, 0o700);
   });
 
   it('is listed, and resumes in the window that reloads after the update', async () => {
