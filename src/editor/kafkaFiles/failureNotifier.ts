@@ -122,7 +122,8 @@ export class FailureNotifier {
         return false;
       }
       const replicationFactor = Math.max(1, Math.min(defaults.replicationFactor, brokers.length));
-      const declared = findDeclaredValues(await readEditedFile(name), name, brokers.length);
+      const file = await readEditedFile(name);
+      const declared = findDeclaredValues(file, name, brokers.length, connection.service.profile);
       await connection.service.createTopic({ name, ...defaults, replicationFactor, ...declared });
       await this.#topics.refresh(true);
       return true;

@@ -1,6 +1,6 @@
 /** Reads what a cluster file declares for one topic, for the commands that create it or publish to it. */
 import type { Localizer } from '../../base/localizer.ts';
-import type { NewTopic } from '../../client/model.ts';
+import type { ClusterProfile, NewTopic } from '../../client/model.ts';
 import { type ClusterFile, clusterFilePath } from './clusterFile.ts';
 import type { TargetCluster } from './clusterPlan.ts';
 
@@ -9,9 +9,12 @@ export function findDeclaredValues(
   { topics = {} }: ClusterFile,
   name: string,
   brokerCount: number,
+  { isRemote }: ClusterProfile,
 ): Partial<NewTopic> | undefined {
   if (!Object.hasOwn(topics, name)) return undefined;
   const { configs = {}, ...counts } = topics[name] ?? {};
+  // The file's replicas are often 1, which is unsafe on a shared cluster, and no prompt shows them.
+  if (isRemote) delete counts.replicationFactor;
   if (counts.replicationFactor !== undefined)
     counts.replicationFactor = Math.min(counts.replicationFactor, brokerCount);
   const entries = Object.entries(configs).map(([config, value]) => [config, String(value)]);

@@ -48,11 +48,8 @@ export async function createFlowTopics(
   const failures: string[] = [];
   for (const name of names) {
     const plan = planTopicCreation(name, declared, cluster.brokers.length, l10n);
-    const inFile = findDeclaredValues(
-      (await deps.readClusterFile?.(name)) ?? {},
-      name,
-      cluster.brokers.length,
-    );
+    const file = (await deps.readClusterFile?.(name)) ?? {};
+    const inFile = findDeclaredValues(file, name, cluster.brokers.length, service.profile);
     if (inFile !== undefined) topics.push({ name, ...brokerDefaults, ...inFile });
     else if ('reason' in plan)
       failures.push(l10n.t('Left for the application to create: {0}. {1}', name, plan.reason));

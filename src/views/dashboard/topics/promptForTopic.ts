@@ -65,7 +65,8 @@ export async function promptForTopic(
       host,
       { ...rules, existing: topics.map((topic) => topic.name), missing },
       { partitions, replicationFactor },
-      async (topic) => findDeclaredValues((await readClusterFile?.(topic)) ?? {}, topic, brokers.length),
+      async (topic) =>
+        findDeclaredValues((await readClusterFile?.(topic)) ?? {}, topic, brokers.length, service.profile),
     ),
     partitionsStep(host),
     replicasStep(host, brokers.length),

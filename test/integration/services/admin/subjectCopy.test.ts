@@ -52,6 +52,17 @@ describe('the subjects of a renamed topic', () => {
     assert.deepEqual(await registry.versions('old-value'), [1, 2]);
   });
 
+  it('do not get the level NONE that Apicurio reports for an inherited level', async () => {
+    await register('old-value', '"long"');
+    await registry.setLevel('old-value', 'NONE');
+    Object.assign(registry, { url: `${registry.url}/apis/ccompat/v7` });
+    await executeSubjectCopy(registry, valueCopy);
+    assert.deepEqual(
+      [await registry.versions('new-value'), await registry.level('new-value')],
+      [[1], undefined],
+    );
+  });
+
   it('do not change a subject that an application has registered in the meantime', async () => {
     await register('old-value', '"long"');
     await register('new-value', '"int"');

@@ -17,9 +17,9 @@ const code = {
   ],
 };
 
-function prompt(host: ScriptedHost) {
+function prompt(host: ScriptedHost, profile = {}) {
   return promptForTopic(host, {
-    service: { profile: {}, metadata: async () => createSnapshot().cluster } as never,
+    service: { profile, metadata: async () => createSnapshot().cluster } as never,
     rules: { enforce: false, check: () => [] },
     defaults: { partitions: 3, replicationFactor: 1 },
     code: code as never,
@@ -39,6 +39,12 @@ describe('Create Topic', () => {
     const host = new ScriptedHost({ types: 'stock', label: 'stock' }, { types: '6', label: 'Create Topic' });
     const replicationFactor = createSnapshot().cluster.brokers.length;
     assert.deepEqual(await prompt(host), { name: 'stock', partitions: 6, replicationFactor, configs });
+  });
+
+  it('does not take the replicas of the cluster file to a remote cluster', async () => {
+    const host = new ScriptedHost({ types: 'stock', label: 'stock' }, { types: '6', label: 'Create Topic' });
+    const topic = await prompt(host, { isRemote: true });
+    assert.deepEqual(topic, { name: 'stock', partitions: 6, replicationFactor: 1, configs });
   });
 
   it('lists the typed name once, before the missing topics that contain it', async () => {
