@@ -3,6 +3,7 @@
  * file. It changes neither, because Auto Save and checkouts also write the file.
  */
 
+import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
 import {
@@ -13,6 +14,7 @@ import { listOverrides } from '../../services/clusters/embedded/listOverrides.ts
 import { formatPendingChanges, hasDeletingChange } from '../../services/clusters/embedded/pendingChanges.ts';
 import { affectsSchemas } from '../../services/project/affectsSchemas.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
+import type { DescribedCluster } from '../../services/project/describeAsClusterFile.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
 import type { CommandId } from '../../views/commands/table.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
@@ -35,6 +37,8 @@ export class ClusterFileTracker implements vscode.Disposable {
   #hasCluster = false;
   /** The file of the last comparison. Undefined if it could not be loaded. */
   #file: LoadedClusterFile | undefined;
+  /** The last comparison that has succeeded. */
+  #recorded: { readonly service: DescribedCluster['service']; readonly file: LoadedClusterFile } | undefined;
   #lens: { readonly path: string; readonly command: vscode.Command } | undefined;
 
   constructor(local: LocalCluster, lensPacer: LensPacer, log: vscode.LogOutputChannel) {
@@ -100,7 +104,7 @@ export class ClusterFileTracker implements vscode.Disposable {
       // A comparison follows each start and each Apply, also if they have failed.
       if (file && comparison && connection) {
         const { service, registry } = connection;
-        await recordBaseline(this.#local, { service, registry }, file, 'comparison');
+        await this.#recordBaseline({ service, registry }, file);
       }
     } catch (error) {
       // With Auto Save, the file is often invalid during an edit, so there is no notification.
@@ -114,6 +118,15 @@ export class ClusterFileTracker implements vscode.Disposable {
     this.#local.project.pending = comparison;
     this.#lens = path === undefined ? undefined : { path, command };
     this.#lensChanged.fire();
+  }
+
+  async #recordBaseline(cluster: DescribedCluster, file: LoadedClusterFile): Promise<void> {
+    const previous = this.#recorded;
+    this.#recorded = { service: cluster.service, file };
+    // `eddy apply` may have applied the previous content since its comparison. Its schema files can be missing.
+    if (previous?.service === cluster.service && !isDeepStrictEqual(previous.file, file))
+      await recordBaseline(this.#local, cluster, previous.file, 'comparison').catch(() => {});
+    await recordBaseline(this.#local, cluster, file, 'comparison');
   }
 
   #getLenses(uri: vscode.Uri): vscode.CodeLens[] {

@@ -166,6 +166,27 @@ describe('LocalCluster', () => {
     );
   });
 
+  it('records what another program has applied before the next edit of the file', async () => {
+    selectProject('shop', {});
+    const local = openWindow();
+    const tracker = new ClusterFileTracker(local, stub, stub);
+    clean.defer(async () => tracker.dispose());
+    await local.start();
+    const edit = async (content: object, changeCount: number): Promise<void> => {
+      selectProject('shop', content);
+      tracker.schedule();
+      await eventually(
+        'the comparison',
+        () => local.project.pending?.changes.length === changeCount || undefined,
+      );
+    };
+    const content = { topics: { orders: {} } };
+    await edit(content, 1);
+    await new RawClient(port).createTopic('orders', {});
+    await edit({}, 0);
+    assert.deepEqual(local.project.getBaseline(undefined), listFileEntries(content));
+  });
+
   it('stores the baseline of a remote cluster until its address changes', async () => {
     const profile = { id: 'staging', name: 'staging', bootstrapServers: ['staging.example:9092'] };
     const baseline = listFileEntries({ topics: { orders: {} } });
