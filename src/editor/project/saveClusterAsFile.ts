@@ -100,19 +100,24 @@ function pickRemovals(
   describe: (entry: ComparedEntry) => string,
   profile: ClusterProfile,
 ): Promise<readonly ComparedEntry[] | undefined> {
-  const remove = vscode.l10n.t('No longer in the cluster. Select to remove it from the file.');
-  const add = vscode.l10n.t('No longer in the file. Select to add it again.');
   const items = removals
     .toSorted((a, b) => Number(a.file === undefined) - Number(b.file === undefined))
-    .map((entry) => ({
-      label: describe(entry),
-      detail: entry.file === undefined ? add : remove,
-      value: entry,
-    }));
+    .map((entry) => ({ label: describe(entry), detail: describeEffect(entry), value: entry }));
   return pickMany(items, {
     title: prefixClusterName(vscode.l10n.t('Merge into {0}', clusterFilePath), profile),
     placeholder: vscode.l10n.t('Select the changes to the file. The cluster does not change.'),
   });
+}
+
+function describeEffect({ file, cluster }: ComparedEntry): string {
+  if (file === undefined) return vscode.l10n.t('No longer in the file. Select to add it again.');
+  if (cluster === undefined)
+    return vscode.l10n.t('No longer in the cluster. Select to remove it from the file.');
+  return vscode.l10n.t(
+    'Only {0} in the cluster. Select to reduce the number in the file from {1}.',
+    cluster,
+    file,
+  );
 }
 
 function formatNotes({ notes }: ClusterDescription): readonly string[] {

@@ -70,8 +70,13 @@ export function advanceBaseline(
   return values;
 }
 
-/** Kafka returns a value in its canonical form, such as `1.0` for `1`, and `a,b` for `a, b`. */
+/** Kafka returns a value in its canonical form, such as `1.0E-4` for `0.0001`, and `a,b` for `a, b`. */
 export function isSameValue(a: string | undefined, b: string | undefined): boolean {
-  const normalize = (value: string | undefined) => value?.toLowerCase().replace(/\s|(?<=^\d+)\.0+$/g, '');
   return normalize(a) === normalize(b);
+}
+
+function normalize(value: string | undefined): string | undefined {
+  const text = value?.toLowerCase().replace(/\s/g, '');
+  // A larger number would lose digits.
+  return text && Math.abs(Number(text)) <= Number.MAX_SAFE_INTEGER ? String(Number(text)) : text;
 }

@@ -17,7 +17,9 @@ export interface Resolution extends SubjectChanges {
  * Returns true if both sides had the entry, and only one has it now. That can be a deletion, but also a
  * restored snapshot or another branch, so the user decides.
  */
-export function isRemoval({ file, cluster, baseline }: ComparedEntry): boolean {
+export function isRemoval({ path: [, , key], file, cluster, baseline }: ComparedEntry): boolean {
+  // Kafka cannot remove partitions, so the topic was created again, for example by an application.
+  if (key === 'partitions' && file === baseline && Number(cluster) < Number(file)) return true;
   return baseline !== undefined && (file === undefined) !== (cluster === undefined);
 }
 

@@ -162,7 +162,10 @@ function predict(applied: Model, file: Model, cluster: Model, acceptsRemovals: b
     }
     const isEdited = file[key] !== applied[key];
     if (isEdited) model[key] = file[key];
-    if (key in applied && key in file !== key in cluster) {
+    if (key.startsWith('partitions') && !isEdited && Number(cluster[key]) < Number(file[key])) {
+      offers.push(`-${key}`);
+      if (!acceptsRemovals) model[key] = file[key];
+    } else if (key in applied && key in file !== key in cluster) {
       offers.push((key in file ? '-' : '+') + key);
       model[key] = acceptsRemovals ? undefined : file[key];
     } else if (isEdited && cluster[key] !== applied[key] && cluster[key] !== file[key]) conflicts.push(key);
@@ -205,7 +208,11 @@ describe('merging a cluster into its file', () => {
           assert.deepEqual([project.file.content, listConflicts(second.notes)], [content, conflicts]);
           assert.deepEqual(await readModel(await startFrom(project.file)), model);
           assert.deepEqual(await readModel(project.cluster), cluster);
-          if (!acceptsRemovals) for (const key of Object.keys(file)) assert.ok(key in model, key);
+          if (acceptsRemovals) return;
+          for (const [key, value] of Object.entries(file)) {
+            assert.ok(key in model, key);
+            if (key.startsWith('partitions')) assert.ok(Number(model[key]) >= Number(value), key);
+          }
         },
       );
       await fc.assert(property, { numRuns: scaleRuns(15), plugins: [fc.afterEach(cleanUp)] });
@@ -227,6 +234,24 @@ describe('merging a cluster into its file', () => {
     await project.edit({});
     await project.cluster.service.createTopic({ name: 'a', partitions: 1, replicationFactor: 1 });
     assert.deepEqual([(await project.merge()).offers, project.file.content.topics], [['+topic a'], {}]);
+  });
+
+  it('keeps the partitions of a topic that an application has created again with fewer', async () => {
+    const topics = { a: { partitions: 6, replicationFactor: 1 } };
+    const project = await Project.start({ topics });
+    await project.cluster.service.deleteTopics(['a']);
+    await project.cluster.service.createTopic({ name: 'a', partitions: 1, replicationFactor: 1 });
+    assert.deepEqual((await project.merge()).offers, ['-partitions of topic a']);
+    assert.deepEqual(project.file.content.topics, topics);
+    await project.merge(() => true);
+    assert.equal(project.file.content.topics?.a?.partitions, 1);
+  });
+
+  it('finds no conflict in a value that Kafka only spells differently', async () => {
+    const ratio = (value: string | number) => ({ configs: { 'min.cleanable.dirty.ratio': value } });
+    const configs = { 'retention.ms': '+0100000', 'cleanup.policy': 'compact, delete', preallocate: 'TRUE' };
+    const topics = { a: ratio('0.50'), b: ratio(0.0001), c: ratio(1), d: { configs } };
+    assert.deepEqual(await (await Project.start({ topics })).merge(), { offers: [], notes: [] });
   });
 
   it('keeps a file that has returned to an older version, until the user selects the newer one', async () => {

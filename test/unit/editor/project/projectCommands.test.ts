@@ -224,6 +224,19 @@ describe('the project commands', () => {
       assert.equal(readClusterFile(), text);
     });
 
+    it('lists a topic that has lost partitions, with both numbers', async () => {
+      const content = { topics: { orders: { partitions: 6 } } };
+      writeClusterFile(JSON.stringify(content));
+      user.selects = 'Merge';
+      await save(undefined, { project: { getBaseline: () => listFileEntries(content) } });
+      assert.deepEqual(
+        user.quickPicks.flat().map(({ label, detail }) => `${label}: ${detail}`),
+        [
+          'partitions of topic orders: Only 1 in the cluster. Select to reduce the number in the file from 6.',
+        ],
+      );
+    });
+
     for (const choice of ['Merge', 'Replace']) {
       it(`keeps an empty registry after ${choice}`, async () => {
         writeClusterFile('{ "disabledRules": ["skipped-messages"] }');
