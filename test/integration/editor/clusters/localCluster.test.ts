@@ -7,6 +7,7 @@ import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { compareClusterFile } from '../../../../src/services/clusters/embedded/compareClusterFile.ts';
 import { resolveDataPaths } from '../../../../src/services/clusters/embedded/dataPaths.ts';
 import { noSecurity } from '../../../../src/services/clusters/embedded/embeddedSecurity.ts';
+import { writeAppliedFile } from '../../../../src/services/project/appliedFile.ts';
 import { listFileEntries } from '../../../../src/services/project/baseline.ts';
 import { loadClusterFile } from '../../../../src/services/project/loadClusterFile.ts';
 import { cleanUp, eventually } from '../../../conformance/support.ts';
@@ -184,6 +185,18 @@ describe('LocalCluster', () => {
     await edit(content, 1);
     await new RawClient(port).createTopic('orders', {});
     await edit({}, 0);
+    assert.deepEqual(local.project.getBaseline(undefined), listFileEntries(content));
+  });
+
+  it('uses the applied file of 0.16.0 as the baseline', async () => {
+    const content = { topics: { orders: { configs: { 'retention.ms': 60_000 } } } };
+    const path = join(selectProject('shop', content), '.eddy', 'cluster.json');
+    const local = openWindow();
+    await local.start();
+    await local.stop();
+    await writeAppliedFile(local.storagePaths.dataDirectory, { path, content });
+    selectProject('shop', {});
+    await local.start();
     assert.deepEqual(local.project.getBaseline(undefined), listFileEntries(content));
   });
 
