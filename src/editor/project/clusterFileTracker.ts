@@ -123,7 +123,7 @@ export class ClusterFileTracker implements vscode.Disposable {
   async #recordBaseline(cluster: DescribedCluster, file: LoadedClusterFile): Promise<void> {
     const previous = this.#recorded;
     this.#recorded = { service: cluster.service, file };
-    // `eddy apply` may have applied the previous content since its comparison. Its schema files can be missing.
+    // `eddy apply` may have applied the previous content meanwhile. Its schema files can be missing now.
     if (previous?.service === cluster.service && !isDeepStrictEqual(previous.file, file))
       await recordBaseline(this.#local, cluster, previous.file, 'comparison').catch(() => {});
     await recordBaseline(this.#local, cluster, file, 'comparison');
