@@ -113,12 +113,13 @@ export class OutcomeReporter {
     return 1;
   }
 
-  /** Prints the outcomes, unless they are unchanged. Returns their text. */
-  async #print(outcomes: SendOutcomes, previous?: string): Promise<string> {
+  /** Prints the outcomes, or only the lines that follow the previous text. Returns their whole text. */
+  async #print(outcomes: SendOutcomes, previous = ''): Promise<string> {
     const lines = [...this.#describeGroups(outcomes), ...this.#describeCopies(outcomes)];
     const text = lines.map((line) => `${escapeUnprintable(line)}\n`).join('');
     clearProgress();
-    if (text !== previous) await writeStdout(text);
+    const added = text.startsWith(previous) ? text.slice(previous.length) : text;
+    if (added !== '') await writeStdout(added);
     return text;
   }
 

@@ -178,6 +178,12 @@ describe('publish --wait', () => {
     await awaitCommit(5);
     await fail();
     assert.equal((await failed).code, 1);
+    const errors = await createNamedTopic(`${topic}-error`);
+    const stated = publish(topic, 'six\n', '--timeout', '1h', '--failure-topic', errors);
+    await awaitCommit(6);
+    await producer.send({ topic: errors, messages: [{ value: 'six' }] });
+    const { code, stdout } = await stated;
+    assert.deepEqual([code, stdout.match(/committed it/g)?.length], [1, 1]);
   });
 
   it('names the topics that the application writes to, and fails for a stated failure topic', async () => {
