@@ -137,6 +137,11 @@ describe('the flushes of a cluster on disk', () => {
     });
   }
 
+  it('defers no flush with flush=always, not even for an empty topic', async () => {
+    await run('kill', (test) => test.createTopic('orders', [nodes]), 'always');
+    assertFlushedTopicId('orders');
+  });
+
   it('flushes the topic ID of a topic that was recreated after a flush', async () => {
     const create = (test: TestCluster, value: string): void => {
       test.createTopicOn(1, 'orders', [nodes], []);

@@ -52,6 +52,12 @@ describe('the clusters of other workspaces', () => {
     assert.deepEqual(await list(undefined), []);
   });
 
+  it('records the folders before the workspace has any storage', async () => {
+    await recordFolders(storageOf('new'), [root()]);
+    write(storageOf('new'), 'cluster/a.log');
+    assert.deepEqual((await list('own'))[0]?.folders, [root()]);
+  });
+
   it("names them by their recorded folders, or else by VS Code's files", async () => {
     const moved = join(root(), 'moved shop');
     for (const [index, name] of ['e', 'd', 'c', 'b', 'a'].entries())
