@@ -173,7 +173,7 @@ export function createJsonProblem(problem: SchemaProblem): KafkaFileProblem {
     'value-encoding',
     'error',
     problem,
-    'The format json needs valid JSON. {0}',
+    'Cannot use the format json. {0}',
     problem.message,
   );
 }
