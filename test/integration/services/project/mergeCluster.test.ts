@@ -9,6 +9,7 @@ import { compareEntries } from '../../../../src/services/project/compareEntries.
 import type { LoadedClusterFile } from '../../../../src/services/project/loadClusterFile.ts';
 import { mergeCluster } from '../../../../src/services/project/mergeCluster.ts';
 import { describeEntry, isRemoval } from '../../../../src/services/project/resolveEntries.ts';
+import { expandEntry } from '../../../../src/services/project/subjectEntry.ts';
 import { scaleRuns } from '../../../shortRun.ts';
 import { type Cluster, cleanUp, start, startFrom, write } from './projectClusters.ts';
 
@@ -266,6 +267,27 @@ describe('merging a cluster into its file', () => {
     assert.deepEqual(project.file.content.schemas, {
       a: ['int.avsc', '.eddy/schemas/a.v2/a.avsc', '.eddy/schemas/a.v3/a.avsc'],
     });
+  });
+
+  it('adds a version that only the registry has got, without a prompt', async () => {
+    const project = await Project.start({ schemas: { a: 'int.avsc' } });
+    await project.cluster.registry.register('a', { kind: 'AVRO', text: '"double"', references: [] });
+    assert.deepEqual(await project.merge(), { offers: [], notes: [] });
+    assert.deepEqual(project.file.content.schemas, { a: ['int.avsc', '.eddy/schemas/a.v2/a.avsc'] });
+  });
+
+  it("takes Apicurio's level NONE only if that is also the default", async () => {
+    const project = await Project.start({
+      schemas: { a: { compatibility: 'FULL', versions: ['int.avsc'] } },
+    });
+    const { registry } = project.cluster;
+    Object.assign(registry, { url: `${registry.url}/apis/ccompat/v7` });
+    const mergeLevel = async (subject: string | undefined) => {
+      await registry.setLevel(subject, 'NONE');
+      await project.merge();
+      return expandEntry(project.file.content.schemas?.a ?? []).compatibility;
+    };
+    assert.deepEqual([await mergeLevel('a'), await mergeLevel(undefined)], ['FULL', 'NONE']);
   });
 
   it('keeps the replicas for which the cluster has too few brokers', async () => {
