@@ -218,7 +218,7 @@ async function notFoundFailure(
 
 async function createEncoder(
   source: SchemaSource,
-  { kind = source.kind, message }: RequestedSchema,
+  { kind = source.kind, origin, message }: RequestedSchema,
   { registry, l10n }: EncoderContext,
   anyTypes: AnyTypeSearch,
   id?: number,
@@ -234,6 +234,8 @@ async function createEncoder(
   }
   const { readSchema } = await import('../../formats/schema/kinds.ts');
   let schema = readSchema(source, message);
+  if (origin.type === 'file' && origin.isExtensionForm && isProtobuf(schema))
+    schema = schema.withoutAmbiguousValues();
   if (importsAny(schema)) {
     await anyTypes.refresh();
     schema = schema.withAnyTypes(anyTypes.find);

@@ -42,7 +42,7 @@ export function readSchemaProperty(text: string, kind: SchemaKind): SchemaFormat
   if (/^[{["]/.test(text)) return { type: 'inline', source: { kind, text, references: [] } };
   const path = /^file\((.*)\)$/.exec(text)?.[1];
   if (path === undefined) return parseSchemaOrigin(text);
-  return { type: 'file', path: path.trim().replace(/^(["'])(.*)\1$/, '$2') };
+  return { type: 'file', path: path.trim().replace(/^(["'])(.*)\1$/, '$2'), isExtensionForm: true };
 }
 
 /**
@@ -53,11 +53,12 @@ export function writeSchemaFormat({ kind, origin, message, keepsText }: Omit<Sch
   readonly format: string;
   readonly schema: string;
 } {
-  if (keepsText && origin.type === 'file') return { format: 'json', schema: `file(${origin.path})` };
-  const args = [origin.type === 'file' && origin.path, kind === 'PROTOBUF' && message].filter(Boolean);
+  const hasPathArgument = origin.type === 'file' && !origin.isExtensionForm;
+  const args = [hasPathArgument && origin.path, kind === 'PROTOBUF' && message].filter(Boolean);
   const name = keepsText ? 'json' : formatNameByKind[kind];
   const format = name + (args.length === 0 ? '' : `(${args.join(', ')})`);
   if (origin.type === 'inline') return { format, schema: origin.source.text };
-  if (origin.type !== 'subject') return { format, schema: origin.type === 'file' ? '' : origin.path };
+  if (origin.type === 'registeredFile') return { format, schema: origin.path };
+  if (origin.type === 'file') return { format, schema: hasPathArgument ? '' : `file(${origin.path})` };
   return { format, schema: origin.subject === undefined ? '' : `${origin.subject} ${origin.version}` };
 }

@@ -5,8 +5,11 @@
 import type { SchemaKind, SchemaSource } from './schema.ts';
 
 export type SchemaOrigin =
-  /** A local file. No registry is used, and the bytes contain no schema ID. */
-  | { readonly type: 'file'; readonly path: string }
+  /**
+   * A local file. No registry is used, and the bytes contain no schema ID. `isExtensionForm` is true for
+   * `file(path)`, because the value may then have been written for "Tools for Apache Kafka".
+   */
+  | { readonly type: 'file'; readonly path: string; readonly isExtensionForm?: boolean }
   /**
    * A local file whose schema is also registered under the topic's subject. The encoded bytes start with the
    * schema ID from the registry.

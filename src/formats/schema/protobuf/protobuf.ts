@@ -15,7 +15,7 @@ import { protobufFieldsAt } from './fields.ts';
 import { type LinkedFile, readLinkedFile } from './files.ts';
 import { type DescMessage, fromBinary, reflect, toBinary } from './library.ts';
 import { findMessageIndexes, messagesAt } from './messageIndexes.ts';
-import { ProtoJsonReader } from './readJson.ts';
+import { ProtoJsonReader, type ReaderOptions } from './readJson.ts';
 import { hasTooLongReferenceChain, maxReferenceDepth } from './referenceDepth.ts';
 import { ProtoJsonWriter } from './writeJson.ts';
 
@@ -29,6 +29,8 @@ export interface ProtobufSchema extends Schema {
   readonly importsAny: boolean;
   /** Returns a schema that uses `findAnyType` for each type of an `Any` that its own files do not define. */
   withAnyTypes(findAnyType: AnyTypeFinder): ProtobufSchema;
+  /** Returns a schema that rejects the values to which "Tools for Apache Kafka" gives another meaning. */
+  withoutAmbiguousValues(): ProtobufSchema;
   /**
    * Returns the number of fields in a value that the schema does not define. They are missing from its JSON.
    */
@@ -61,7 +63,7 @@ export function readProtobuf(
   const messages = listMessages(linked);
   const name = message ?? messages[0];
   if (name === undefined) throw new SchemaError('The schema has no message.');
-  return new MessageSchema(linked, messages, name, () => undefined);
+  return new MessageSchema(linked, messages, name, { findAnyType: () => undefined });
 }
 
 class MessageSchema implements ProtobufSchema {
@@ -71,9 +73,9 @@ class MessageSchema implements ProtobufSchema {
   readonly indexes: readonly number[];
   readonly #linked: LinkedFile;
   readonly #message: DescMessage;
-  readonly #findAnyType: AnyTypeFinder;
+  readonly #options: ReaderOptions;
 
-  constructor(linked: LinkedFile, messages: readonly string[], name: string, findAnyType: AnyTypeFinder) {
+  constructor(linked: LinkedFile, messages: readonly string[], name: string, options: ReaderOptions) {
     const message = messages.includes(name) ? linked.registry.getMessage(name) : undefined;
     if (message === undefined) {
       throw new SchemaError(`The schema has no message ${name}. It has ${messages.join(', ') || 'none'}.`);
@@ -85,7 +87,7 @@ class MessageSchema implements ProtobufSchema {
     this.indexes = findMessageIndexes(linked.file, name) ?? [0];
     this.#linked = linked;
     this.#message = message;
-    this.#findAnyType = findAnyType;
+    this.#options = options;
   }
 
   get importsAny(): boolean {
@@ -93,7 +95,12 @@ class MessageSchema implements ProtobufSchema {
   }
 
   withAnyTypes(findAnyType: AnyTypeFinder): ProtobufSchema {
-    return new MessageSchema(this.#linked, this.messages, this.name, findAnyType);
+    return new MessageSchema(this.#linked, this.messages, this.name, { ...this.#options, findAnyType });
+  }
+
+  withoutAmbiguousValues(): ProtobufSchema {
+    const options = { ...this.#options, rejectsAmbiguousValues: true };
+    return new MessageSchema(this.#linked, this.messages, this.name, options);
   }
 
   decode(bytes: Uint8Array): string {
@@ -107,7 +114,7 @@ class MessageSchema implements ProtobufSchema {
   encode(json: string): EncodeResult {
     const parsed = parseJson(json);
     if (parsed.problem !== undefined) return { problems: [parsed.problem] };
-    const reader = new ProtoJsonReader(this.#linked.registry, this.#findAnyType);
+    const reader = new ProtoJsonReader(this.#linked.registry, this.#options);
     const { message } = reader.message(this.#message, parsed.node);
     if (reader.problems.length > 0) return { problems: nameFields(parsed.node, reader.problems) };
     return { bytes: toBinary(this.#message, message) };
@@ -122,7 +129,7 @@ class MessageSchema implements ProtobufSchema {
   }
 
   forMessage(message: string): ProtobufSchema {
-    return new MessageSchema(this.#linked, this.messages, message, this.#findAnyType);
+    return new MessageSchema(this.#linked, this.messages, message, this.#options);
   }
 
   forIndexes(indexes: readonly number[], body: Uint8Array): ProtobufSchema {
@@ -138,7 +145,7 @@ class MessageSchema implements ProtobufSchema {
 
   #decode(bytes: Uint8Array): { readonly json: string; readonly unknown: number } {
     try {
-      const writer = new ProtoJsonWriter(this.#linked.registry, this.#findAnyType);
+      const writer = new ProtoJsonWriter(this.#linked.registry, this.#options.findAnyType);
       const node = writer.message(reflect(this.#message, fromBinary(this.#message, bytes)));
       return { json: printJson(node), unknown: writer.unknownFieldCount };
     } catch (error) {

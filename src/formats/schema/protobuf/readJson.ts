@@ -20,14 +20,24 @@ import {
 import { describeScalar, parseScalar } from './scalars.ts';
 import { getJsonForm, typeNameFromUrl, wellKnownTypes } from './wellKnown.ts';
 
+export interface ReaderOptions {
+  readonly findAnyType: AnyTypeFinder;
+  /** True to reject the values that "Tools for Apache Kafka" also accepts, but with another meaning. */
+  readonly rejectsAmbiguousValues?: boolean;
+}
+
+const ambiguousValueText =
+  '"Tools for Apache Kafka" and ProtoJSON give this value different meanings. Write it as ProtoJSON, ' +
+  'such as {"a": 1} for a Struct, and replace file(FILE) with the format protobuf(FILE, TYPE).';
+
 export class ProtoJsonReader {
   readonly #registry: Registry;
-  readonly #findAnyType: AnyTypeFinder;
+  readonly #options: ReaderOptions;
   readonly problems: SchemaProblem[] = [];
 
-  constructor(registry: Registry, findAnyType: AnyTypeFinder) {
+  constructor(registry: Registry, options: ReaderOptions) {
     this.#registry = registry;
-    this.#findAnyType = findAnyType;
+    this.#options = options;
   }
 
   /** Reads a message. Invalid parts are omitted and reported in `problems`. */
@@ -44,6 +54,10 @@ export class ProtoJsonReader {
     // "Tools for Apache Kafka" also writes wrappers such as Int32Value in that way.
     if (form === 'message' || form === 'wrapper' || (form === 'text' && node.type === 'object'))
       return this.#readFields(desc, node);
+    if (this.#options.rejectsAmbiguousValues && isFieldForm(desc, node)) {
+      this.#report(node, ambiguousValueText);
+      return reflect(desc);
+    }
     const overflow = findOverflowingNumber(node);
     if (overflow !== undefined) {
       this.#report(overflow, 'This number is too large.');
@@ -81,9 +95,12 @@ export class ProtoJsonReader {
         continue;
       }
       const isEmpty = value.type === 'null' && !acceptsNull(field);
+      // For "Tools for Apache Kafka", null means unset in each type.
+      const isAmbiguousNull = this.#options.rejectsAmbiguousValues && value.type === 'null' && !isEmpty;
       // Only one field of a oneof may be set.
       const slotName = isEmpty ? field.name : (field.oneof?.name ?? field.name);
       if (seen.has(slotName)) this.#report(name, `${slotName} appears twice. Remove one.`);
+      else if (isAmbiguousNull) this.#report(value, ambiguousValueText);
       else if (!isEmpty) this.#readField(message, field, value);
       seen.add(slotName);
     }
@@ -171,7 +188,7 @@ export class ProtoJsonReader {
     const name = typeNameFromUrl(url.value);
     const type = this.#registry.getMessage(name) ?? wellKnownTypes.getMessage(name);
     if (type !== undefined) return this.#pack(type, members, node);
-    const foreign = this.#findAnyType(name);
+    const foreign = this.#options.findAnyType(name);
     const value = getOnlyValue(members);
     const bytes = value && parseScalar(ScalarType.BYTES, value);
     // A type from another schema may also be given as base64, unless it has a field with the name "value".
@@ -186,7 +203,7 @@ export class ProtoJsonReader {
       );
       return undefined;
     }
-    const reader = new ProtoJsonReader(foreign.registry, this.#findAnyType);
+    const reader = new ProtoJsonReader(foreign.registry, this.#options);
     const packed = reader.#pack(foreign.message, members, node);
     for (const problem of reader.problems) this.problems.push(problem);
     return packed;
@@ -215,6 +232,13 @@ const expectedTexts: Readonly<Record<string, string>> = {
 /** Returns the member "value" if it is the only member. */
 function getOnlyValue([first, ...others]: readonly JsonMember[]): JsonNode | undefined {
   return first?.name.value === 'value' && others.length === 0 ? first.value : undefined;
+}
+
+/** Returns true if a `Struct`, `Value` or `ListValue` may be given as its own fields, like other messages. */
+function isFieldForm(desc: DescMessage, node: JsonNode): boolean {
+  if (node.type !== 'object') return false;
+  if (node.members.length === 0) return getJsonForm(desc) === 'value';
+  return node.members.some(({ name }) => desc.fields.some((field) => field.jsonName === name.value));
 }
 
 function findOverflowingNumber(node: JsonNode): JsonNode | undefined {

@@ -17,7 +17,11 @@ function listProblems(lines: string): readonly string[] {
 describe('the schema forms without an ID', () => {
   it('accept a path with or without quotes, and leave the other spellings unchanged', () => {
     for (const schema of ['file(a (1).avsc)', 'file( "a (1).avsc" )', "file('a (1).avsc')"])
-      assert.deepEqual(parseSchemaFormat('avro', schema)?.origin, { type: 'file', path: 'a (1).avsc' });
+      assert.deepEqual(parseSchemaFormat('avro', schema)?.origin, {
+        type: 'file',
+        path: 'a (1).avsc',
+        isExtensionForm: true,
+      });
     assert.equal(parseSchemaFormat('avro', 'a.avsc')?.origin.type, 'registeredFile');
     assert.equal(parseSchemaFormat('avro', 'file')?.origin.type, 'subject');
   });
@@ -49,10 +53,13 @@ describe('the schema forms without an ID', () => {
   });
 
   it('resolve the path of a saved message from its file', () => {
-    for (const lines of ['avro\nvalue-schema: file(a.avsc)', 'avro(a.avsc)']) {
+    for (const [lines, format, schema] of [
+      ['avro\nvalue-schema: file(a.avsc)', 'avro', 'file(port/a.avsc)'],
+      ['avro(a.avsc)', 'avro(port/a.avsc)', undefined],
+    ]) {
       const readText = () => `PRODUCER one\ntopic: berths\nvalue-format: ${lines}\n{}`;
       const { saved = [] } = findSavedMessages('berths', [{ path: 'port/a.kafka', readText }]);
-      assert.equal(saved[0]?.text.valueFormat, 'avro(port/a.avsc)');
+      assert.deepEqual([saved[0]?.text.valueFormat, saved[0]?.text.valueSchema], [format, schema]);
     }
   });
 });
