@@ -205,11 +205,12 @@ export function toGroupState({
     kind: type,
     protocolType,
     state,
-    members: members.map(({ memberId, clientId, subscribedTopics = [], assignment }) => ({
+    members: members.map(({ memberId, clientId, subscribedTopics = [], subscribedPattern, assignment }) => ({
       memberId,
       clientId,
       family: getClientFamily(clientId),
       subscription: subscribedTopics,
+      hasPattern: subscribedPattern !== undefined,
       assignment: flattenPartitions(assignment),
     })),
     offsets: partitions.flatMap(({ topic, partition, committed, startOffset, lag }) => {

@@ -31,6 +31,8 @@ export interface MemberState {
   readonly isAwaited?: boolean | undefined;
   /** The topics that the member subscribes to by name. */
   readonly subscription: readonly string[];
+  /** True if the broker matches a pattern for the member. A classic member matches its pattern itself. */
+  readonly hasPattern?: boolean | undefined;
   readonly assignment: readonly TopicPartition[];
 }
 

@@ -20,6 +20,7 @@ export interface MemberSnapshot {
   readonly isAwaited?: boolean | undefined;
   /** The topics that the member subscribes to by name. A pattern is not included. */
   readonly subscription: readonly string[];
+  readonly hasPattern?: boolean | undefined;
   readonly assignment: readonly TopicPartition[];
 }
 
@@ -92,6 +93,7 @@ function snapshotMembers(group: AnyGroup, topics: TopicDirectory): readonly Memb
         instanceId: metadata.instanceId ?? undefined,
         isAwaited: state === 'unrevoked',
         subscription: metadata.subscribedTopicNames,
+        hasPattern: Boolean(metadata.subscribedTopicRegex),
         assignment: toTopicPartitions(assigned.keys(), topics),
       }));
     case 'share':

@@ -138,7 +138,8 @@ function judgeWithoutPartitions(membership: Membership): Verdict {
   if (group.members.length > 0) {
     const topics = listSubscribedTopics(group);
     // The members of a streams group always have source topics, but Kafka does not report them.
-    const isIdle = topics.length === 0 && group.kind !== 'streams';
+    const hasOtherSubscription = group.kind === 'streams' || group.members.some((item) => item.hasPattern);
+    const isIdle = topics.length === 0 && !hasOtherSubscription;
     return unassigned({ type: 'noPartitions', topics, isIdle });
   }
   if (lastDeparture === undefined || lastDeparture.cause === 'left')

@@ -41,9 +41,10 @@ describe('A group without partitions', () => {
       fakeGroup('replies', [idle]),
       fakeGroup('waiting', [{ ...idle, subscription: ['missing'] }]),
       { ...fakeGroup('stream', [idle]), kind: 'streams' },
+      fakeGroup('mistyped', [{ ...idle, hasPattern: true }]),
     ];
     cluster.sendHeartbeats();
-    assert.deepEqual(readGroups(cluster).map(needsAttention), [false, true, true]);
+    assert.deepEqual(readGroups(cluster).map(needsAttention), [false, true, true, true]);
   });
 });
 

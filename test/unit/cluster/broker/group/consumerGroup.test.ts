@@ -167,6 +167,7 @@ describe('consumer group', () => {
     assert.equal(groupState, 'Assigning', 'the group is not reported as ready in between');
     member.heartbeat();
     assert.deepEqual([member.epoch, member.owned], [2, allPartitions('shipped')]);
+    assert.equal(harness.shard.snapshotGroups()[0]?.members[0]?.hasPattern, true);
     const invalid = new TestConsumerMember(harness, 'b', null, { subscribedTopicRegex: '(ship' });
     assert.equal(invalid.error, 'INVALID_REGULAR_EXPRESSION');
     assert.equal(harness.shard.describeConsumerGroup(groupId, false).members.length, 1);
