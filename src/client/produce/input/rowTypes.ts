@@ -29,7 +29,8 @@ export function createRowTypeFinder(
 export function toRowType(schema: Pick<TopicEncoder, 'kind' | 'name' | 'fieldsAt'>): RowType {
   const listFields = (path: readonly string[]): readonly RowField[] =>
     schema.fieldsAt(path).map((field) => ({ ...field, listFields: () => listFields([...path, field.name]) }));
-  return { name: schema.name ?? schemaKindNames[schema.kind], fields: listFields([]) };
+  const name = schema.name ?? schemaKindNames[schema.kind];
+  return { name, fields: listFields([]), hasNullableObjects: schema.kind === 'PROTOBUF' };
 }
 
 export function toCodeRowType({

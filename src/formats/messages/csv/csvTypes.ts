@@ -21,6 +21,8 @@ import type { CellReader } from './printCsvObjects.ts';
 export interface RowType {
   readonly name: string;
   readonly fields: readonly RowField[];
+  /** True for Protobuf, whose types do not state that a nested message can be null. */
+  readonly hasNullableObjects?: boolean;
 }
 
 export interface RowField extends SchemaField {

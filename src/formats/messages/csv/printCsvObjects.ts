@@ -41,7 +41,7 @@ function arrangeColumns({ names }: CsvTable, rowType: RowType | undefined): Memb
     let members = root;
     for (const [depth, name] of path.entries()) {
       const field = fields[depth];
-      const isNullable = field !== undefined && isNullableField(field);
+      const isNullable = rowType?.hasNullableObjects || (field !== undefined && isNullableField(field));
       const member: Member = members.get(name) ?? {
         name,
         prefix: `${JSON.stringify(name)}:`,

@@ -102,7 +102,7 @@ export class ProtoJsonReader {
       if (seen.has(slotName)) this.#report(name, `${slotName} appears twice. Remove one.`);
       else if (isAmbiguousNull) this.#report(value, ambiguousValueText);
       else if (!isEmpty) this.#readField(message, field, value);
-      seen.add(slotName);
+      if (!isEmpty || field.presence !== Presence.LEGACY_REQUIRED) seen.add(slotName);
     }
     for (const field of desc.fields) {
       if (field.presence === Presence.LEGACY_REQUIRED && !message.isSet(field) && !seen.has(field.name)) {

@@ -341,6 +341,17 @@ describe('CSV without a value column', () => {
       });
       assert.deepEqual(values, ['{"first_owner":{"zip":"10115"}}']);
     });
+
+    it('leaves a Protobuf message unset if all its cells are empty', async () => {
+      const text =
+        'syntax = "proto3"; message Fee { oneof by { Means card = 1; Means cash = 2; } } message Means { string id = 1; }';
+      const schema = readSchema({ kind: 'PROTOBUF', text, references: [] });
+      const { values } = await readRows('card.id,cash.id\nc7,', {
+        findRowTypes: async () => [toRowType(schema)],
+      });
+      assert.deepEqual(values, ['{"card":{"id":"c7"},"cash":null}']);
+      assert.equal(schema.encode(values[0] ?? '').problems, undefined);
+    });
   });
 
   it('converts cells to inferred types, but accepts other words', async () => {

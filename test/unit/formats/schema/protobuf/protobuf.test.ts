@@ -100,6 +100,7 @@ describe('Protobuf as JSON', () => {
     assert.equal(schema.decode(bytes), json);
     assert.equal(schema.unknownFields(bytes), 0);
     assert.deepEqual(schema.encode('{}').problems, [{ start: 0, end: 1, message: 'n is required.' }]);
+    assert.equal(schema.encode('{"n":null}').problems?.[0]?.message, 'n is required.');
   });
 
   it('throws only SchemaError for truncated or corrupt bytes', () => {
