@@ -143,5 +143,9 @@ describe('a project file that Eddy has saved', function () {
       topics: { [renamed]: { partitions: 2, replicationFactor: 3 } },
     });
     await page.locator('.codelens-decoration', { hasText: 'No pending changes' }).waitFor();
+    await runCli('topic', 'delete', renamed, '--yes');
+    await runCli('topic', 'create', renamed, '--partitions', '1');
+    await merge([`partitions of topic ${renamed}`, ...oldNames], []);
+    assert.equal(readClusterFile().topics?.[renamed]?.partitions, 2);
   });
 });
