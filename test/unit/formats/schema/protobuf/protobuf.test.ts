@@ -91,6 +91,11 @@ describe('Protobuf as JSON', () => {
     assert.match(schema.encode(invalid).problems?.[0]?.message ?? '', /no type shop\.Gone/);
   });
 
+  it('reports a map key of another type, instead of omitting its entry', () => {
+    const schema = readProtobuf('syntax = "proto3"; message A { map<int32, string> m = 1; }');
+    assert.match(schema.encode('{"m":{"x":"y"}}').problems?.[0]?.message ?? '', /whole number.*in quotes/);
+  });
+
   it('reads extensions and required fields of proto2', () => {
     const schema = readProtobuf(`package shop;
       message A { required int32 n = 1; extensions 100 to 200; }
