@@ -44,7 +44,7 @@ export class LogMemory {
    */
   allocate(sizeBytes: number): Buffer {
     if (this.#isTransient) return Buffer.allocUnsafeSlow(sizeBytes);
-    if (this.#releasedBytes <= 0) return Buffer.from(createSharedBuffer(sizeBytes));
+    if (this.#releasedBytes <= 0) return createSharedBuffer(sizeBytes);
     this.#releasedBytes -= sizeBytes;
     return Buffer.allocUnsafeSlow(sizeBytes);
   }
@@ -83,7 +83,8 @@ export class LogMemory {
  * V8 gives a growable buffer its own pages, and returns them to the system when it frees the buffer. Other
  * buffers come from `malloc`, and glibc retains their memory below any block that is still in use.
  */
-function createSharedBuffer(sizeBytes: number): SharedArrayBuffer {
-  if (sizeBytes < minMappedBytes) return new SharedArrayBuffer(sizeBytes);
-  return new SharedArrayBuffer(sizeBytes, { maxByteLength: sizeBytes });
+function createSharedBuffer(sizeBytes: number): Buffer {
+  if (sizeBytes < minMappedBytes) return Buffer.from(new SharedArrayBuffer(sizeBytes));
+  // Without a length, the view would follow the buffer's size, which slows down all code that reads buffers.
+  return Buffer.from(new SharedArrayBuffer(sizeBytes, { maxByteLength: sizeBytes }), 0, sizeBytes);
 }

@@ -265,7 +265,8 @@ export class Segment {
       last.end += size;
       return false;
     }
-    const bytes = isSameMemory ? last.bytes : Buffer.from(buffer);
+    // A view of a growable buffer is fast only with a fixed length.
+    const bytes = isSameMemory ? last.bytes : Buffer.from(buffer, 0, buffer.byteLength);
     this.#memory.retain(buffer);
     this.#extents.push({ buffer, bytes, start, end: start + size });
     return true;
