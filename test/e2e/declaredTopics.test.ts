@@ -93,7 +93,6 @@ describe('a project with a cluster file', function () {
     await status('No pending changes').waitFor();
   });
 
-  // @checks eddy.project.applyForTopic
   it('offers Apply before a block publishes to a declared topic, and then uses its schema', async () => {
     const { page } = editor;
     change({ topics: { [parcel]: { partitions: 1 } }, schemas: { [`${parcel}-value`]: 'item.avsc' } });

@@ -12,6 +12,7 @@ describe('parseClusterOptions', () => {
       defaultReplicationFactor: 3,
       memoryLimitMebibytes: 1024,
       diskLimitMebibytes: undefined,
+      startedBy: 'package',
       topics: [],
     });
   });
