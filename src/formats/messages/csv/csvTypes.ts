@@ -254,7 +254,7 @@ function inferType(text: string): CellType {
 
 /** Tools such as Oracle and Stata write 0.73 as .73, which JSON does not allow. */
 function withLeadingZero(text: string): string {
-  return text.replace(/^([+-]?)\./, (_match, sign) => `${sign}0.`);
+  return /^[+-]?\./.test(text) ? text.replace('.', '0.') : text;
 }
 
 /** Returns undefined if the text does not have the type. A number keeps all its digits. */
