@@ -89,8 +89,10 @@ async function chooseTarget(
   const connection = await cluster.connect();
   if (connection === undefined) return undefined;
   const topic = await chooseTopic(services, connection, source);
+  // A switch during the picker aborts the signal too, but leaves the connection to the local cluster open.
+  const hasSwitched = connection.signal.aborted;
   if (topic === undefined || !(await prepareTopic(cluster, topic))) return undefined;
-  connection.signal.throwIfAborted();
+  if (!hasSwitched) connection.signal.throwIfAborted();
   return {
     ...createWorkspaceScope(),
     service: connection.service,

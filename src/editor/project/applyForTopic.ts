@@ -4,7 +4,6 @@ import { describeMissingDeclaration } from '../../services/project/topicDeclarat
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import { readEditedFile } from '../clusters/projectFile.ts';
 import { embeddedId } from '../commands/clusterConnection.ts';
-import type { CommandCluster } from '../commands/commandCluster.ts';
 import type { ApplyFirst } from './applyPendingChanges.ts';
 
 /**
@@ -13,12 +12,13 @@ import type { ApplyFirst } from './applyPendingChanges.ts';
  */
 export async function applyForTopic(
   local: LocalCluster,
-  { id, connection }: CommandCluster,
+  clusterId: string,
   topic: string,
   applyFirst: ApplyFirst,
 ): Promise<boolean> {
+  const { connection } = local;
   // Apply changes only the local Eddy cluster.
-  if (id !== embeddedId || connection === undefined || local.control === undefined) return true;
+  if (clusterId !== embeddedId || connection === undefined || local.control === undefined) return true;
   const content = await readEditedFile(topic);
   // A registry that the settings turn off gets no subjects, so Apply would not help.
   const hasRegistry = connection.registry !== undefined || local.project.startsRegistry(content);

@@ -54,8 +54,8 @@ export function registerProject(
     'eddy.project.importCompose': (resource) => importFromCompose(names, local, resource),
     'eddy.project.saveCluster': (cluster) => saveClusterAsFile(cluster, local),
     'eddy.project.apply': () => apply(),
-    'eddy.project.applyForTopic': (cluster, topic) =>
-      applyForTopic(local, cluster, String(topic), (reason) =>
+    'eddy.project.applyForTopic': (clusterId, topic) =>
+      applyForTopic(local, String(clusterId), String(topic), (reason) =>
         apply(reason).finally(() => runCommand('eddy.refresh')),
       ),
     ...clusterDataCommands(local, snapshots, apply),
