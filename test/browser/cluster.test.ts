@@ -23,7 +23,8 @@ describe('the Cluster view', () => {
   async function checkTracePublishers(page: Page): Promise<void> {
     await openView(page, 'Messages');
     await selectTopic(page, 'payment-orders');
-    await messageRows(page).first().click();
+    // The rows of the previous topic remain until the host has responded.
+    await messageRows(page).filter({ hasText: 'ACCEPT' }).first().click();
     await page.locator('.detail .code').waitFor();
     await page.keyboard.press('t');
     await pickItem(page, 'headers.traceparent');
