@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { localError } from '../../../../src/client/errors.ts';
 import { createRunVariables } from '../../../../src/services/run/variables.ts';
-import { EventEmitter, resetUser, stub, Uri, user, withStubs, workspace } from '../fakeVscode.ts';
+import { commands, EventEmitter, resetUser, stub, Uri, user, withStubs, workspace } from '../fakeVscode.ts';
 
 const { Consumers } = await import('../../../../src/editor/kafkaFiles/consumers.ts');
 const { FailureNotifier } = await import('../../../../src/editor/kafkaFiles/failureNotifier.ts');
@@ -34,7 +34,7 @@ function createBlocks(scenario: Scenario, onLine: (line: string) => void) {
   const { consume = async () => onLine('consuming') } = scenario;
   const service = { profile: { name: 'local' }, metadata, admin: { listDeniedTopics }, consume };
   const connection = { service, signal: new AbortController().signal, autoCreatesTopics: false };
-  const cluster = { connect: async () => connection, runCommand: async () => true } as never;
+  const cluster = { connect: async () => connection } as never;
   const scope = { variables: createRunVariables(), definitions: [], producers: new Map() };
   const parts = [
     withStubs({ topics }) as never,
@@ -68,13 +68,18 @@ async function passesProducerChecks(scenario: Scenario): Promise<boolean> {
 
 describe('a block whose topic is not in the cached metadata', () => {
   const { openTextDocument } = workspace;
+  let declarationCheck: { dispose(): void };
 
+  before(() => {
+    declarationCheck = commands.registerCommand('eddy.project.applyForTopic', () => true);
+  });
   beforeEach(() => {
     resetUser();
     workspace.openTextDocument = async () => ({ version: 1, getText: () => text, uri });
     Object.assign(Uri, { parse: () => uri });
   });
   after(() => {
+    declarationCheck.dispose();
     Object.assign(workspace, { openTextDocument });
     Object.assign(Uri, { parse: stub });
   });
