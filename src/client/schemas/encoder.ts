@@ -234,8 +234,8 @@ async function createEncoder(
   }
   const { readSchema } = await import('../../formats/schema/kinds.ts');
   let schema = readSchema(source, message);
-  if (origin.type === 'file' && origin.isExtensionForm && isProtobuf(schema))
-    schema = schema.withoutAmbiguousValues();
+  if (origin.type === 'inline' || (origin.type === 'file' && origin.isExtensionForm))
+    schema = schema.withoutAmbiguousValues?.() ?? schema;
   if (importsAny(schema)) {
     await anyTypes.refresh();
     schema = schema.withAnyTypes(anyTypes.find);

@@ -25,6 +25,8 @@ export interface Schema {
   encode(json: string): EncodeResult;
   /** The schema to use inside Confluent's frame, if Confluent's serializers encode the body differently. */
   readonly inConfluentFrame?: Schema;
+  /** Returns a schema that rejects the values to which "Tools for Apache Kafka" gives another meaning. */
+  withoutAmbiguousValues?(): Schema;
   /** Returns a minimal valid value as formatted JSON. */
   example(): string;
   /** Returns the fields of the object at a JSON path. The path does not include array indexes. */

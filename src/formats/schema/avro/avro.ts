@@ -4,17 +4,21 @@ import { parseJson, printJson } from '../exactJson.ts';
 import { type EncodeResult, type Schema, SchemaError, type SchemaReference } from '../schema.ts';
 import { AvroReader, AvroWriter } from './bytes.ts';
 import { decodeAvro } from './decode.ts';
-import { AvroEncoder } from './encode.ts';
+import { AvroEncoder, type EncoderOptions } from './encode.ts';
 import { createAvroExample } from './example.ts';
 import { avroFieldsAt } from './fields.ts';
 import { parseAvroSchema } from './parseSchema.ts';
+import type { AvroType } from './types.ts';
 
 /**
  * @throws {SchemaError} If the text is not an Avro schema, or uses a type that neither it nor a reference
  * defines.
  */
 export function readAvro(text: string, references: readonly SchemaReference[]): Schema {
-  const type = parseAvroSchema(text, references);
+  return toSchema(parseAvroSchema(text, references), {});
+}
+
+function toSchema(type: AvroType, options: EncoderOptions): Schema {
   const schema: Schema = {
     kind: 'AVRO',
     name: 'name' in type ? type.name : undefined,
@@ -24,12 +28,13 @@ export function readAvro(text: string, references: readonly SchemaReference[]): 
       const { node, problem } = parseJson(json);
       if (problem !== undefined) return { problems: [problem] };
       try {
-        return new AvroEncoder().encode(type, node);
+        return new AvroEncoder(options).encode(type, node);
       } catch (error) {
         if (!(error instanceof SchemaError)) throw error;
         return { problems: [{ start: node.start, end: node.end, message: `The value ${error.message}.` }] };
       }
     },
+    withoutAmbiguousValues: () => toSchema(type, { rejectsAmbiguousValues: true }),
     fieldsAt: (path) => avroFieldsAt(type, path),
     example: () => printJson(createAvroExample(type), 'lines'),
   };

@@ -35,6 +35,11 @@ interface UnionCandidate {
   readonly node: JsonNode;
 }
 
+export interface EncoderOptions {
+  /** True to reject an object that matches a union both as a wrapper and as a map or record. */
+  readonly rejectsAmbiguousValues?: boolean;
+}
+
 /** More problems than this would not help the user. */
 const maxProblems = 100;
 /**
@@ -53,8 +58,11 @@ const maxSteps = 5 * schemaLimits.nodes;
  * value ".
  */
 export class AvroEncoder {
+  readonly #options: EncoderOptions;
   readonly #writer = new AvroWriter();
   #problems: SchemaProblem[] = [];
+  /** Not part of `#problems`, because an outer union would then silently select another branch. */
+  #ambiguity: SchemaProblem | undefined;
   /** Caches failed attempts. Otherwise nested unions would be tried repeatedly. */
   readonly #failedAttempts = new Map<JsonNode, Map<AvroType, readonly SchemaProblem[]>>();
   /** Caches the branches that were selected by comparing their rounding, for the same reason. */
@@ -69,9 +77,14 @@ export class AvroEncoder {
   #stepCount = 0;
   #depth = 0;
 
+  constructor(options: EncoderOptions = {}) {
+    this.#options = options;
+  }
+
   /** @throws {SchemaError} If encoding exceeds the step or depth limit. */
   encode(type: AvroType, node: JsonNode): EncodeResult {
     this.#write(type, node);
+    if (this.#ambiguity !== undefined) this.#problems.push(this.#ambiguity);
     if (this.#problems.length > 0)
       return { problems: nameFields(node, this.#problems.slice(0, maxProblems)) };
     return { bytes: this.#writer.toBytes() };
@@ -220,6 +233,7 @@ export class AvroEncoder {
       this.#reportExpected(formatAlternatives(type.branches.map(avroTypeName)), node);
       return;
     }
+    if (this.#options.rejectsAmbiguousValues && first.node !== node) this.#checkWrapper(node, candidates);
     const selected = candidates.length === 1 ? first : this.#selections.get(node)?.get(type);
     if (selected !== undefined) {
       this.#writeBranch(type, selected);
@@ -231,6 +245,27 @@ export class AvroEncoder {
       (candidate) => this.#failedAttempts.get(candidate.node)?.get(candidate.branch) ?? [],
     );
     this.#problems.push(...failures.reduce((best, next) => (next.length < best.length ? next : best)));
+  }
+
+  /** Records an ambiguity if the value matches both as a wrapper, which is the first candidate, and as itself. */
+  #checkWrapper({ start, end }: JsonNode, [wrapped, ...others]: readonly UnionCandidate[]): void {
+    if (this.#ambiguity !== undefined || wrapped === undefined) return;
+    const plain = others.find((candidate) => this.#matches(candidate));
+    if (plain === undefined || !this.#matches(wrapped)) return;
+    const [wrappedName, plainName] = [avroTypeName(wrapped.branch), avroTypeName(plain.branch)];
+    const message =
+      `This value has two meanings. For the branch ${plainName}, wrap it as {"${plainName}": …}. ` +
+      `To let its member select the branch ${wrappedName}, use the format avro(FILE) without a schema line.`;
+    this.#ambiguity = { start, end, message };
+  }
+
+  #matches({ branch, node }: UnionCandidate): boolean {
+    const { length } = this.#writer;
+    const outerLoss = this.#loss;
+    const fits = this.#tryToWrite(branch, node);
+    this.#writer.truncate(length);
+    this.#loss = outerLoss;
+    return fits;
   }
 
   #writeBranch(union: AvroUnion, { branch, node }: UnionCandidate): void {

@@ -29,8 +29,6 @@ export interface ProtobufSchema extends Schema {
   readonly importsAny: boolean;
   /** Returns a schema that uses `findAnyType` for each type of an `Any` that its own files do not define. */
   withAnyTypes(findAnyType: AnyTypeFinder): ProtobufSchema;
-  /** Returns a schema that rejects the values to which "Tools for Apache Kafka" gives another meaning. */
-  withoutAmbiguousValues(): ProtobufSchema;
   /**
    * Returns the number of fields in a value that the schema does not define. They are missing from its JSON.
    */

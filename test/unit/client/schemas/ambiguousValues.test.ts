@@ -1,4 +1,4 @@
-/** Tests the values that ProtoJSON and "Tools for Apache Kafka" encode differently. */
+/** Tests the values that Eddy's own forms and "Tools for Apache Kafka" encode differently. */
 import assert from 'node:assert/strict';
 import { englishLocalizer as l10n } from '../../../../src/base/localizer.ts';
 import { loadEncoder, type TopicEncoder } from '../../../../src/client/schemas/encoder.ts';
@@ -26,16 +26,80 @@ const ambiguous = [
   ['{"nothing": null}', 'nothing'],
 ] as const;
 
+const avro = JSON.stringify({
+  type: 'record',
+  name: 'Berth',
+  fields: [
+    { name: 'note', type: ['null', 'string', { type: 'map', values: 'string' }], default: null },
+    {
+      name: 'ship',
+      type: [
+        'null',
+        {
+          type: 'record',
+          name: 'Ship',
+          fields: [{ name: 'load', type: ['int', { type: 'map', values: 'int' }] }],
+        },
+        { type: 'map', values: { type: 'map', values: 'int' } },
+      ],
+      default: null,
+    },
+  ],
+});
+
+async function loadIn(folder: string, format: string, schema?: string): Promise<TopicEncoder> {
+  const request = parseSchemaFormat(format, schema) ?? assert.fail(format);
+  const context = { registry: undefined, choices, folder, l10n };
+  const loaded = await loadEncoder({ ...request, topic: 'berths', side: 'value' }, context);
+  return loaded.failure === undefined ? loaded.encoder : assert.fail(loaded.failure.message);
+}
+
+describe('an Avro value with two meanings', () => {
+  const createProject = useTemporaryProjects();
+  const load = (format: string, schema?: string) =>
+    loadIn(createProject({ 'berth.avsc': avro }), format, schema);
+
+  for (const [form, schema] of [
+    ['file(…)', 'file(berth.avsc)'],
+    ['an inline schema', avro],
+  ]) {
+    it(`is rejected with ${form}, even if another branch of an outer union matches`, async () => {
+      const encoder = await load('avro', schema);
+      const explain = (json: string) =>
+        encoder
+          .encode(json)
+          .problems?.map(({ message }) => message)
+          .join();
+      assert.match(explain('{"note": {"string": "x"}}') ?? '', /^note: .*\{"map": …\}.*avro\(FILE\)/);
+      assert.match(explain('{"ship": {"load": {"int": 1}}}') ?? '', /^ship\.load: .*two meanings/);
+    });
+  }
+
+  it('selects the named branch with the file in the format', async () => {
+    const { encode } = await load('avro(berth.avsc)');
+    assert.deepEqual(encode('{"note": {"string": "x"}}'), encode('{"note": "x"}'));
+  });
+
+  it('does not include the values that have one meaning', async () => {
+    const [strict, own] = [await load('avro', avro), await load('avro(berth.avsc)')];
+    for (const json of [
+      '{"note": "x"}',
+      '{"note": {"a": "x"}}',
+      '{"note": {"map": "x"}}',
+      '{"note": {"map": {"string": "x"}}}',
+      '{"note": {"string": "x", "a": "y"}}',
+      '{"ship": {"Ship": {"load": {"a": 1}}}}',
+    ]) {
+      assert.equal(strict.encode(json).problems, undefined, json);
+      assert.deepEqual(strict.encode(json), own.encode(json), json);
+    }
+  });
+});
+
 describe('a Protobuf value with two meanings', () => {
   const createProject = useTemporaryProjects();
-
-  async function load(format: string, schema?: string): Promise<TopicEncoder> {
-    const folder = createProject({ 'berth.proto': proto });
-    const request = parseSchemaFormat(format, schema) ?? assert.fail(format);
-    const context = { registry: undefined, choices, folder, l10n };
-    const loaded = await loadEncoder({ ...request, topic: 'berths', side: 'value' }, context);
-    return loaded.failure === undefined ? loaded.encoder : assert.fail(loaded.failure.message);
-  }
+  const load = (format: string, schema?: string) =>
+    loadIn(createProject({ 'berth.proto': proto }), format, schema);
 
   it('is rejected with file(…), and the error names the field and the remedy', async () => {
     const encoder = await load('protobuf(Berth)', 'file(berth.proto)');
