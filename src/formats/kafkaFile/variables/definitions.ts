@@ -49,7 +49,19 @@ export function readDefinition(pragma: Pragma): ValueOrProblem<VariableDefinitio
 
 /** Returns the definitions for a block in text order. Without a block, returns the file-level definitions. */
 export function definitionsAt(file: KafkaFile, block?: PositionedBlock): readonly VariableDefinition[] {
-  return pragmasAt(file, block, 'var').flatMap((pragma) => {
+  const fileIndex = getFileIndex(file);
+  fileIndex.topDefinitions ??= ownDefinitions(file, undefined);
+  return block === undefined
+    ? fileIndex.topDefinitions
+    : fileIndex.topDefinitions.concat(ownDefinitions(file, block));
+}
+
+/** Like `definitionsAt`, but without the definitions that a block inherits from the file. */
+export function ownDefinitions(
+  file: KafkaFile,
+  block: PositionedBlock | undefined,
+): readonly VariableDefinition[] {
+  return ownPragmas(file, block, 'var').flatMap((pragma) => {
     const result = readDefinition(pragma);
     return 'value' in result ? [result.value] : [];
   });
@@ -57,18 +69,22 @@ export function definitionsAt(file: KafkaFile, block?: PositionedBlock): readonl
 
 /** Returns the cluster that a block requires. Without a block, returns the cluster that the file requires. */
 export function clusterAt(file: KafkaFile, block?: PositionedBlock): string | undefined {
-  return pragmasAt(file, block, 'cluster').findLast(({ value }) => value.text !== '')?.value.text;
+  const pragmas = [
+    ...ownPragmas(file, undefined, 'cluster'),
+    ...(block ? ownPragmas(file, block, 'cluster') : []),
+  ];
+  return pragmas.findLast(({ value }) => value.text !== '')?.value.text;
 }
 
-/** Returns the pragmas with this name that apply to a block, starting with the file-level ones. */
-export function pragmasAt(
+/** Returns the pragmas with this name that apply only to a block. Without a block, returns those of the file. */
+export function ownPragmas(
   file: KafkaFile,
   positionedBlock: PositionedBlock | undefined,
   name: string,
 ): readonly Pragma[] {
   const { topPragmas, blockIndexes } = getFileIndex(file);
+  if (positionedBlock === undefined) return topPragmas.get(name) ?? [];
   const hasName = (pragma: Pragma): boolean => pragma.name.text === name;
-  if (positionedBlock === undefined) return topPragmas.filter(hasName);
   const { start, block } = positionedBlock;
   const index = blockIndexes.get(start) ?? 0;
   const blockPragmas = block.pragmas.filter(hasName).map((pragma) => ({
@@ -76,7 +92,7 @@ export function pragmasAt(
     name: shiftSpan(pragma.name, start),
     value: shiftSpan(pragma.value, start),
   }));
-  return [...topPragmas, ...(index === 0 ? [] : pragmasAbove(file, index)), ...blockPragmas].filter(hasName);
+  return [...(index === 0 ? [] : pragmasAbove(file, index).filter(hasName)), ...blockPragmas];
 }
 
 /** Maps each PRODUCER block name to the start offset of the first block with that name. */
@@ -92,9 +108,11 @@ export function producerBlockStartsByName(file: KafkaFile): ReadonlyMap<string, 
 
 /** Data that is cached per file, so that it is not computed again for each block. */
 interface FileIndex {
-  readonly topPragmas: readonly Pragma[];
+  /** The pragmas above the first block, by name. */
+  readonly topPragmas: ReadonlyMap<string, readonly Pragma[]>;
   /** Block indexes by start offset. */
   readonly blockIndexes: ReadonlyMap<number, number>;
+  topDefinitions?: readonly VariableDefinition[];
   producers?: ReadonlyMap<string, number>;
 }
 
@@ -102,7 +120,7 @@ const fileIndexCache = new WeakMap<KafkaFile, FileIndex>();
 
 function getFileIndex(file: KafkaFile): FileIndex {
   const fileIndex = fileIndexCache.get(file) ?? {
-    topPragmas: pragmasAbove(file, 0),
+    topPragmas: Map.groupBy(pragmasAbove(file, 0), ({ name }) => name.text),
     blockIndexes: new Map(file.blocks.map(({ start }, index) => [start, index])),
   };
   fileIndexCache.set(file, fileIndex);

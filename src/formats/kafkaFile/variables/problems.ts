@@ -17,7 +17,13 @@ import {
   type TextSpan,
 } from '../syntax.ts';
 import { parseTemplate, type TemplateFunctions, unknownCallProblems } from '../template.ts';
-import { definitionsAt, pragmasAt, producerBlockStartsByName, readDefinition } from './definitions.ts';
+import {
+  definitionsAt,
+  ownDefinitions,
+  ownPragmas,
+  producerBlockStartsByName,
+  readDefinition,
+} from './definitions.ts';
 import { mayBeText, mayHaveVariables, type VariableReference } from './reference.ts';
 import { findRowFile } from './rows.ts';
 import { unknownReferenceProblem } from './substitute.ts';
@@ -28,6 +34,9 @@ interface VariableUse extends VariableReference {
   readonly usage: 'definition' | 'withRow' | 'other';
 }
 
+/** Only this many unknown names of a file get a quick fix, because each is compared with all known names. */
+const maxFixes = 100;
+
 /** Returns the problems that do not depend on the cluster. */
 export function variableProblems(
   file: KafkaFile,
@@ -35,7 +44,7 @@ export function variableProblems(
 ): readonly KafkaFileProblem[] {
   if (!mayHaveVariables(file.text)) return [];
   const definitionProblems = sectionsWithVariables(file)
-    .flatMap((positionedBlock) => ownDefinitions(file, positionedBlock))
+    .flatMap((positionedBlock) => ownPragmas(file, positionedBlock, 'var').map(readDefinition))
     .flatMap((result) => {
       if ('problem' in result) return [result.problem];
       const { text, start } = result.value.value;
@@ -44,15 +53,19 @@ export function variableProblems(
         (item) => shiftProblem(item, start),
       );
     });
-  const useProblems = usesIn(file).flatMap((use) => {
-    const { name, path, usage } = use;
-    if (name === 'row') return usage === 'withRow' ? [] : [unknownReferenceProblem(use)];
-    if (name === 'env') return path.length === 1 ? [] : [unknownReferenceProblem(use)];
-    if (path.length === 0 || producerBlockStartsByName(file).has(name)) return [];
-    const problem = withFix(unknownReferenceProblem(use), use, name, [
-      ...producerBlockStartsByName(file).keys(),
-    ]);
-    return [mayBeText(use) ? { ...problem, severity: 'warning' as const } : problem];
+  const producers = producerBlockStartsByName(file);
+  const invalidUses = sectionsWithVariables(file)
+    .flatMap((positionedBlock) => usesInSection(file, positionedBlock))
+    .filter(({ name, path, usage }) => {
+      if (name === 'row') return usage !== 'withRow';
+      if (name === 'env') return path.length !== 1;
+      return path.length > 0 && !producers.has(name);
+    });
+  const useProblems = invalidUses.map((use, index): KafkaFileProblem => {
+    const problem = unknownReferenceProblem(use);
+    if (use.name === 'row' || use.name === 'env') return problem;
+    const fixable = index < maxFixes ? withFix(problem, use, use.name, [...producers.keys()]) : problem;
+    return mayBeText(use) ? { ...fixable, severity: 'warning' } : fixable;
   });
   return [...definitionProblems, ...useProblems];
 }
@@ -65,20 +78,40 @@ export function undefinedVariableProblems(
   file: KafkaFile,
   externalNames: readonly string[],
 ): readonly KafkaFileProblem[] {
-  return usesIn(file).flatMap((use) => {
-    const { name, path, positionedBlock, usage, start } = use;
-    if (path.length > 0 || name === 'row' || name === 'env') return [];
-    const visibleDefinitions = definitionsAt(file, positionedBlock).filter(
-      ({ value }) => usage !== 'definition' || value.end <= start,
-    );
-    const names = [...externalNames, ...visibleDefinitions.map((item) => item.name.text)];
-    if (names.includes(name)) return [];
-    const template = '"{0}" is not a defined variable, so it is published as plain text.';
-    const problem = mayBeText(use)
-      ? createProblem('variable', 'warning', use, template, name)
-      : unknownReferenceProblem(use);
-    return [withFix({ ...problem, severity: 'warning' }, use, name, names)];
+  if (!mayHaveVariables(file.text)) return [];
+  const external = new Set([...externalNames, 'row', 'env']);
+  const inherited = findDefinitionEnds(file, undefined);
+  const undefinedUses = sectionsWithVariables(file).flatMap((positionedBlock) => {
+    const own = findDefinitionEnds(file, positionedBlock);
+    return usesInSection(file, positionedBlock).filter((use) => {
+      if (use.path.length > 0 || external.has(use.name)) return false;
+      const end = inherited.get(use.name) ?? own.get(use.name);
+      return end === undefined || !canSee(use, end);
+    });
   });
+  return undefinedUses.map((use, index) => {
+    const template = '"{0}" is not a defined variable, so it is published as plain text.';
+    const problem: KafkaFileProblem = mayBeText(use)
+      ? createProblem('variable', 'warning', use, template, use.name)
+      : { ...unknownReferenceProblem(use), severity: 'warning' };
+    if (index >= maxFixes) return problem;
+    const visible = definitionsAt(file, use.positionedBlock).filter(({ value }) => canSee(use, value.end));
+    return withFix(problem, use, use.name, [...externalNames, ...visible.map(({ name }) => name.text)]);
+  });
+}
+
+/** Maps each name that a section defines to the end of its first definition. */
+function findDefinitionEnds(
+  file: KafkaFile,
+  positionedBlock: PositionedBlock | undefined,
+): ReadonlyMap<string, number> {
+  const definitions = ownDefinitions(file, positionedBlock);
+  return new Map(definitions.toReversed().map(({ name, value }) => [name.text, value.end]));
+}
+
+/** A definition can only use earlier definitions. */
+function canSee({ usage, start }: VariableUse, definitionEnd: number): boolean {
+  return usage !== 'definition' || definitionEnd <= start;
 }
 
 /** Reports `{{row.x}}` if the block's data file has no such column. */
@@ -125,19 +158,16 @@ function sectionsWithVariables({ text, blocks }: KafkaFile): readonly (Positione
   ];
 }
 
-function ownDefinitions(file: KafkaFile, positionedBlock: PositionedBlock | undefined) {
-  const inheritedCount = positionedBlock === undefined ? 0 : pragmasAt(file, undefined, 'var').length;
-  return pragmasAt(file, positionedBlock, 'var').slice(inheritedCount).map(readDefinition);
-}
-
-function usesIn(file: KafkaFile): readonly VariableUse[] {
-  if (!mayHaveVariables(file.text)) return [];
-  return sectionsWithVariables(file).flatMap((positionedBlock) => [
-    ...ownDefinitions(file, positionedBlock).flatMap((result) =>
-      'value' in result ? usesInText(result.value.value, positionedBlock, 'definition') : [],
+function usesInSection(
+  file: KafkaFile,
+  positionedBlock: PositionedBlock | undefined,
+): readonly VariableUse[] {
+  return [
+    ...ownDefinitions(file, positionedBlock).flatMap(({ value }) =>
+      usesInText(value, positionedBlock, 'definition'),
     ),
     ...(positionedBlock === undefined ? [] : usesInBlock(positionedBlock)),
-  ]);
+  ];
 }
 
 function usesInBlock(positionedBlock: PositionedBlock): readonly VariableUse[] {

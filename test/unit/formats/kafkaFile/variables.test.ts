@@ -42,6 +42,8 @@ describe('variables', () => {
     [`${head}-- @var a = 1\nv\n###\nCONSUMER\ntopic: {{a}}`, 'warning {{a}}'],
     [`${head}{"a":"{{string.uuid","b":{"c":1}}`, 'warning {{string.uuid'],
     ['-- @var a = {{b}}\n-- @var b = 1', 'warning {{b}}'],
+    ['-- @var a = 1\n-- @var b = {{a}}\n-- @var a = 2', ''],
+    [`-- @var a = {{b}}\n${head}-- @var b = 1\n-- @var c = {{a}}{{b}}\n{{c}}`, 'warning {{b}}'],
     ['-- @var a b = 1\n-- @var c', 'error a b; error -- @var c'],
     ['-- @var a = {{string.nope}}', 'error nope'],
   ];
@@ -65,6 +67,24 @@ describe('variables', () => {
     };
     assert.deepEqual(substituteChain(99), { value: 'x' });
     assert.match(JSON.stringify(substituteChain(3000)), /chain of more than/);
+  });
+
+  it('checks 10,000 variables without comparing each with all others', () => {
+    const check = (toValue: (index: number) => string) => {
+      const lines = Array.from(
+        { length: 10_000 },
+        (_item, index) => `-- @var name${index} = ${toValue(index)}\n`,
+      );
+      const large = parseKafkaFile(`-- @var first = x\n${lines.join('')}\n${head}{{first}}`);
+      return undefinedVariableProblems(large, []);
+    };
+    assert.deepEqual(
+      check((index) => (index === 0 ? '{{first}}' : `{{name${index - 1}}}`)),
+      [],
+    );
+    const misspelled = check(() => '{{frist}}');
+    assert.equal(misspelled.length, 10_000);
+    assert.equal(misspelled.filter(({ fix }) => fix?.newText === '{{first}}').length, 100);
   });
 
   it('substitutes variables in a consumer', () => {
