@@ -3,32 +3,30 @@
  * single point in the cluster's history. This class does not decide what is written.
  */
 
-import { existsSync, writevSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { mapConcurrently } from '../../../base/async/mapConcurrently.ts';
 import { errorCode } from '../../../base/errors.ts';
-import { flushContents, flushDirectory } from '../../../base/files/flush.ts';
 import { makeDirectory } from '../../../base/files/makeDirectory.ts';
-import { open, readdir, rename, rm, truncate } from '../../../base/files/retryingFs.ts';
-import { busyWriteTimeoutMs, retryWhileBusy } from '../../../base/files/retryWhileBusy.ts';
+import { open, rename, rm, truncate } from '../../../base/files/retryingFs.ts';
 import { highWatermarkCheckpointName } from '../../broker/storage/nodeDirectory.ts';
 import { partitionMetadataName } from '../../broker/storage/nodeFiles.ts';
 import { epochCheckpointName } from '../../broker/storage/partitionDirectory.ts';
 import type { FileOperation, StorageQueue, StorageStep } from '../../broker/storage/storageQueue.ts';
 import type { FlushPolicy } from '../control.ts';
+import { LogFlusher, recordFile } from './logFlusher.ts';
 import { PostponedRenames } from './postponedRenames.ts';
-import { isDerivedFromSegments, isRebuildable } from './rebuildableFiles.ts';
+import { isRebuildable } from './rebuildableFiles.ts';
 import { UnsyncedFiles } from './unsyncedFiles.ts';
+import { writeFully } from './writeFully.ts';
 
 /** The number of files that stay open between appends. */
 const maxOpenFiles = 200;
-/** The number of files that are opened or flushed concurrently. */
+/** The number of files that are opened concurrently. */
 const maxConcurrentFiles = 4;
 /** The suffix of the temporary file that atomically replaces another. */
 export const temporarySuffix = '.tmp';
-/** Segments and metadata snapshots. */
-const recordFile = /\.(log|checkpoint)$/;
 
 export interface FileStorageHost {
   /** All operations up to this queue position are written, and flushed if the policy requires it. */
@@ -49,10 +47,7 @@ export class FileStorage {
   /** The files that are open for appending. */
   readonly #handles = new Map<string, FileHandle>();
   readonly #unsynced = new UnsyncedFiles();
-  /** The log directories whose files from an earlier process have been added to `#unsynced`. */
-  readonly #listedDirectories = new Set<string>();
-  /** The log directories whose topic ID and file names are flushed, or tracked in `#unsynced`. */
-  readonly #identifiedLogs = new Set<string>();
+  readonly #flusher: LogFlusher;
   readonly #postponed = new PostponedRenames();
   #draining: Promise<void> | undefined;
   #hasFailed = false;
@@ -64,6 +59,7 @@ export class FileStorage {
     this.#queue = queue;
     this.#flush = flush;
     this.#host = host;
+    this.#flusher = new LogFlusher(root, this.#unsynced, this.#handles, () => this.#onProgress?.());
     // A killed process can have created the brokers' directories.
     this.#unsynced.directoryChanged('.');
   }
@@ -155,7 +151,7 @@ export class FileStorage {
         this.#unsynced.directoryChanged(dirname(path));
         break;
       case 'sync':
-        if (operation.scope === 'names') await this.#syncDirectories([path]);
+        if (operation.scope === 'names') await this.#flusher.flushDirectories([path]);
         else await this.#sync();
         break;
     }
@@ -203,56 +199,15 @@ export class FileStorage {
   async #replaceUnflushed(path: string, bytes: Buffer): Promise<void> {
     await this.#writeTemporaryFile(path, bytes, { shouldFlush: false });
     await rename(join(this.#root, path + temporarySuffix), join(this.#root, path));
-    this.#identifiedLogs.delete(dirname(path));
-  }
-
-  /**
-   * Tracks what the flushed records of a log depend on: its topic ID, its directory and the name of that
-   * directory. An earlier process can have left them unflushed. After the flush of the directory, the epoch
-   * checkpoint is current or unreadable, but never outdated.
-   * @returns false if there is nothing to add
-   */
-  #trackIdentity(directory: string): boolean {
-    const topicIdPath = `${directory}/${partitionMetadataName}`;
-    if (this.#identifiedLogs.has(directory) || !existsSync(join(this.#root, topicIdPath))) return false;
-    this.#identifiedLogs.add(directory);
-    this.#unsynced.fileChanged(topicIdPath);
-    this.#unsynced.directoryChanged(directory);
-    this.#unsynced.directoryChanged(dirname(directory));
-    return true;
+    this.#flusher.forgetIdentity(dirname(path));
   }
 
   /** Old records must survive a power failure with every flush policy. */
   async #replaceRecords(path: string, bytes: Buffer): Promise<void> {
-    const directory = dirname(path);
-    await this.#trackExistingFiles(directory);
-    if (this.#trackIdentity(directory)) await this.#syncDirectories([dirname(directory)]);
-    // Compaction removes a record because a later segment has the same key, so that segment must survive.
-    const files = this.#unsynced
-      .filesIn(directory)
-      .filter((file) => file !== path && !isDerivedFromSegments(file));
-    await mapConcurrently(files, maxConcurrentFiles, async (file) => {
-      try {
-        await this.#syncFile(file);
-      } catch (error) {
-        // A missing or unreadable segment must not prevent a repair. Its next read repairs or reports it.
-        if (!['ENOENT', 'EACCES', 'EPERM'].includes(errorCode(error) ?? '')) throw error;
-        this.#unsynced.remove(file);
-      }
-    });
-    if (this.#unsynced.hasDirectory(directory)) await this.#syncDirectories([directory]);
+    await this.#flusher.flushBeforeReplacing(path);
     await this.#writeAndRename(path, bytes, { shouldFlush: true });
     // The next operations remove the segments that this file supersedes.
-    await this.#syncDirectories([directory]);
-  }
-
-  /** A killed process can have left any file of the log unflushed. */
-  async #trackExistingFiles(directory: string): Promise<void> {
-    if (this.#listedDirectories.has(directory) || !existsSync(join(this.#root, directory))) return;
-    this.#listedDirectories.add(directory);
-    for (const name of await readdir(join(this.#root, directory)))
-      if (recordFile.test(name)) this.#unsynced.fileChanged(`${directory}/${name}`);
-    this.#unsynced.directoryChanged(directory);
+    await this.#flusher.flushDirectories([dirname(path)]);
   }
 
   async #writeAndRename(path: string, bytes: Buffer, options: WriteOptions): Promise<void> {
@@ -308,50 +263,7 @@ export class FileStorage {
   /** Flushes all changes to disk, so that they survive a power failure. */
   async #sync(): Promise<void> {
     // The root contains the commit of the restore. Once that is flushed, no start reads the old files.
-    if (this.#isSuperseded) return await this.#syncDirectories(['.']);
-    for (const directory of [...this.#unsynced.files.map(dirname), ...this.#unsynced.directories])
-      this.#trackIdentity(directory);
-    const files = this.#unsynced.files.filter((path) => !isDerivedFromSegments(path));
-    await mapConcurrently(files, maxConcurrentFiles, (path) => this.#syncFile(path));
-    await this.#syncDirectories(this.#unsynced.directories);
-    this.#unsynced.clear();
+    if (this.#isSuperseded) await this.#flusher.flushDirectories(['.']);
+    else await this.#flusher.flushAll();
   }
-
-  async #syncFile(path: string): Promise<void> {
-    const handle = this.#handles.get(path);
-    if (handle === undefined) await flushContents(join(this.#root, path));
-    else await handle.datasync();
-    this.#unsynced.remove(path);
-    this.#onProgress?.();
-  }
-
-  async #syncDirectories(paths: readonly string[]): Promise<void> {
-    await mapConcurrently(paths, maxConcurrentFiles, async (path) => {
-      await flushDirectory(join(this.#root, path));
-      this.#onProgress?.();
-    });
-  }
-}
-
-/**
- * Writes synchronously, because a copy to the page cache costs less than a round trip to the thread pool. The
- * responses wait for the write in either case.
- *
- * Only a single call is retried. Repeating all calls would duplicate the bytes that are already written.
- */
-async function writeFully(handle: FileHandle, parts: readonly Buffer[]): Promise<void> {
-  let remaining = parts;
-  while (remaining.length > 0) {
-    const writtenBytes = await retryWhileBusy(() => writevSync(handle.fd, remaining), busyWriteTimeoutMs());
-    remaining = skipBytes(remaining, writtenBytes);
-  }
-}
-
-export function skipBytes(parts: readonly Buffer[], count: number): readonly Buffer[] {
-  let offset = count;
-  for (const [index, part] of parts.entries()) {
-    if (offset < part.length) return [part.subarray(offset), ...parts.slice(index + 1)];
-    offset -= part.length;
-  }
-  return [];
 }

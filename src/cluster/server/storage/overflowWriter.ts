@@ -13,10 +13,10 @@ import type { FullCause } from '../../../base/kafka/limitStatus.ts';
 import { Overflow, type OverflowFile, type OverflowFiles } from '../../broker/limit/overflow.ts';
 import { LogMemory } from '../../broker/log/logMemory.ts';
 import { createBufferPool, defaultCacheBytes, selectCacheBytes } from './cacheOptions.ts';
-import { skipBytes } from './fileStorage.ts';
 import { getParentFolder, OverflowFolder } from './overflowFolder.ts';
 import { readFileRange } from './readFileRange.ts';
 import { StorageError } from './storageError.ts';
+import { skipBytes } from './writeFully.ts';
 
 export interface LimitBytes {
   readonly memoryLimitBytes: number;
