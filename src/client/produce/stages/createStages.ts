@@ -9,7 +9,7 @@ import { TopicComparison } from './topicComparison.ts';
 
 type BatchCheck = (batch: readonly LineMessage[]) => void;
 
-/** Of the later messages, only tombstones are compared, so that a large file is sent at full speed. */
+/** After this many messages, only tombstones are compared, so that a large file is sent at full speed. */
 const maxComparedMessages = 1_000;
 
 /** Returns the stages in the order in which they run. */

@@ -80,7 +80,7 @@ function listOldestSegments(files: StoredFiles): Iterable<{ topic: string; file:
   return oldest.values();
 }
 
-/** As in a log, a segment without timestamps has the time of its last append. */
+/** Like retention, this uses the time of the last append for a segment without timestamps. */
 function isOlderThan({ bytes, modified }: StoredFile, timeMs: number): boolean {
   let largest = -1;
   for (const position of validBatchPositions(bytes)) {

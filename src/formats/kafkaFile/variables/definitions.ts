@@ -76,7 +76,7 @@ export function clusterAt(file: KafkaFile, block?: PositionedBlock): string | un
   return pragmas.findLast(({ value }) => value.text !== '')?.value.text;
 }
 
-/** Returns the pragmas with this name that apply only to a block. Without a block, returns those of the file. */
+/** Returns the own pragmas of a block with this name. Without a block, returns the file-level ones. */
 export function ownPragmas(
   file: KafkaFile,
   positionedBlock: PositionedBlock | undefined,

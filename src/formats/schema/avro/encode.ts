@@ -247,7 +247,7 @@ export class AvroEncoder {
     this.#problems.push(...failures.reduce((best, next) => (next.length < best.length ? next : best)));
   }
 
-  /** Records an ambiguity if the value matches both as a wrapper, which is the first candidate, and as itself. */
+  /** Records an ambiguity if the value matches both as a wrapper (the first candidate) and as itself. */
   #checkWrapper({ start, end }: JsonNode, [wrapped, ...others]: readonly UnionCandidate[]): void {
     if (this.#ambiguity !== undefined || wrapped === undefined) return;
     const plain = others.find((candidate) => this.#matches(candidate));
