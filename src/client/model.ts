@@ -238,6 +238,11 @@ export interface Subtopology {
  */
 export const testGroupMark = 'eddy-expectation';
 
+/** Returns true if the group is new, or if expectations have created it and made all its commits. */
+export function hasOnlyTestCommits(partitions: readonly GroupPartition[]): boolean {
+  return partitions.every(({ committed, hasTestMark }) => committed === undefined || hasTestMark);
+}
+
 export interface GroupPartition {
   readonly topic: string;
   readonly partition: number;

@@ -129,6 +129,9 @@ describe('remote cluster', function () {
       `CONSUMER\ntopic: ${topic}\n-- @group: billing\n-- @expect: offset >= 0`,
     ];
     writeFileSync(file, [...step, ...step, 'PRODUCER\ntopic: audit\n{}'].join('\n\n###\n\n'));
+    // A group that only expectations use gets no warning, so another client commits first.
+    const reset = ['group', 'reset', 'billing', '--topic', topic, '--to', 'latest', '--yes'];
+    execFileSync(process.execPath, [cli, ...reset, '--config', config], { timeout: 50_000 });
     const { status, stdout, stderr } = spawnSync(
       process.execPath,
       [cli, 'run', file, '--config', config, '--yes'],

@@ -3,6 +3,7 @@ import { errorMessage } from '../../base/errors.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { findSimilarName } from '../../base/text/findSimilarName.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
+import { hasOnlyTestCommits } from '../../client/model.ts';
 import { fetchTopicLimits } from '../../client/produce/stages/topicLimits.ts';
 
 export type SideEffect =
@@ -49,7 +50,7 @@ async function describeGroupUse(
   l10n: Localizer,
 ): Promise<string | undefined> {
   const { members, partitions } = await service.describeGroup(group);
-  if (members.length === 0 && partitions.every(({ committed }) => committed === undefined)) return undefined;
+  if (members.length === 0 && hasOnlyTestCommits(partitions)) return undefined;
   const text = l10n.t(
     'The group "{0}" already has offsets or members. Its application will not receive the messages that this block reads.',
     group,

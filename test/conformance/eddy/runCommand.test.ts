@@ -92,9 +92,15 @@ describe('run', () => {
       `PRODUCER\ntopic: ${topic}\n-- @messages: lines\nfirst\nsecond`,
       `CONSUMER\ntopic: ${topic}\n-- @group: ${group}\n-- @within: 30s\n-- @expect: value == "first"`,
     );
-    for (const attempt of [1, 2, 3]) assert.equal((await run(['run', file])).code, 0, `run ${attempt}`);
+    for (const attempt of [1, 2, 3]) {
+      const { code, stderr } = await run(['run', file]);
+      assert.equal(code, 0, `run ${attempt}`);
+      assert.doesNotMatch(stderr, /application/, `run ${attempt}`);
+    }
     await client.admin.alterGroupOffsets(group, [{ topic, partition: 0, offset: 5 }]);
-    assert.equal((await run(['run', file, '--yes'])).code, 0);
+    const { code, stderr } = await run(['run', file, '--yes']);
+    assert.equal(code, 0);
+    assert.match(stderr, /Its application will not receive/);
     assert.match((await run(['run', file])).stdout, /has waiting messages/, 'consent applies to one run');
   });
 

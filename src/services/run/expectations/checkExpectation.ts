@@ -1,6 +1,6 @@
 /** Checks the expectation of a CONSUMER block against the messages that arrived since the run started. */
 import { toKafkaError } from '../../../client/errors.ts';
-import { type PartitionOffset, testGroupMark } from '../../../client/model.ts';
+import { hasOnlyTestCommits, type PartitionOffset, testGroupMark } from '../../../client/model.ts';
 import { hasExpectation, readExpectation } from '../../../formats/kafkaFile/expectation.ts';
 import { plainText } from '../../../formats/kafkaFile/formats.ts';
 import { type ConsumerPlan, planConsumer } from '../../../formats/kafkaFile/plan.ts';
@@ -154,7 +154,6 @@ function fetchCurrentOffsets(
 /**
  * Returns the committed offsets of a group without joining it. A group member would only read the partitions
  * assigned to it. Joining would also take those partitions away from the service under test.
- * `isTestGroup` is true if the group is new, or if expectations have created it and made all its commits.
  */
 async function fetchCommittedOffsets(
   group: string | undefined,
@@ -167,16 +166,13 @@ async function fetchCommittedOffsets(
       l10n.t('Consumer group "{0}" has members. Stop them, or use another name after "@group:".', group),
     );
   }
-  const isTestGroup = partitions.every(
-    ({ committed, hasTestMark }) => committed === undefined || hasTestMark,
-  );
   const offsets = partitions.flatMap(
     ({ topic, partition, committed, start = 0, end = Number.POSITIVE_INFINITY }) =>
       committed === undefined || committed < start || committed > end
         ? []
         : [{ topic, partition, offset: committed }],
   );
-  return { offsets, isTestGroup };
+  return { offsets, isTestGroup: hasOnlyTestCommits(partitions) };
 }
 
 async function commitOffsets(

@@ -25,6 +25,12 @@ describe('confirmSideEffect', () => {
     assert.match(details.join(), /Current lag: 47/);
   });
 
+  it('does not prompt for a group that only expectations use', async () => {
+    const partitions = [{ topic: 'orders', committed: 3, hasTestMark: true }];
+    assert.deepEqual((await joinRepeatedly(async () => ({ members: [], partitions }))).details, []);
+    assert.notDeepEqual((await joinRepeatedly(async () => ({ members: [{}], partitions }))).details, []);
+  });
+
   it('prompts if the group cannot be checked', async () => {
     const { details } = await joinRepeatedly(() => Promise.reject(new Error('Timeout')));
     assert.match(details.join(), /Could not check.*Timeout/);
