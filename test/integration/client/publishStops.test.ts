@@ -129,6 +129,21 @@ describe('a tombstone', () => {
     assert.equal(await new PublishPipeline({ ...options, encoders }).validate(source), 2_001);
   });
 
+  it('is rejected if its key is text and Eddy has published the keys as longs', async () => {
+    const { client } = await startEddy();
+    const runBlock = async (topic: string, lines: string) =>
+      (await run(client, folder.root, `PRODUCER\ntopic: ${topic}\nkey: 3\n${lines}`))[0]?.text ?? '';
+    for (const name of ['users', 'names'])
+      await client.createTopic({ name, partitions, replicationFactor: 1, configs: compacted });
+    await runBlock('users', 'key-format: long\n{}');
+    assert.match(await runBlock('users', '-- @tombstone'), /would miss its key.*"key-format: long"/);
+    assert.equal(await publish(client, 'users', {}), 'missingEncoder');
+    for (const line of ['key-format: long', '-- @allow-mismatch'])
+      assert.match(await runBlock('users', `${line}\n-- @tombstone`), /published/);
+    await runBlock('names', '{}');
+    assert.match(await runBlock('names', '-- @tombstone'), /published/);
+  });
+
   it('is rejected if its key is stored in two partitions', async () => {
     const { client } = await startEddy();
     const twice = [1, 2].map((partition) => ({ key: 'seat-1', value: '{}', partition }));

@@ -7,6 +7,7 @@ import { LineError } from '../../../formats/messages/lineError.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import {
   compareShape,
+  hasEncoding,
   minSampleSize,
   type ShapeWarning,
   selectTemplate,
@@ -54,6 +55,7 @@ interface MessageWarning {
  */
 export type ShapeWarner = (message: LineMessage) => readonly MessageWarning[];
 
+const encodeGoal = 'To encode it like the others, {0}.';
 const allowMismatch: Remedy = { option: 'allow-mismatch', goal: 'If this is intended, {0}.' };
 const sendTextKey: Remedy = { ...allowMismatch, option: 'key-format', value: 'string' };
 
@@ -61,9 +63,8 @@ export async function createShapeWarner(
   target: ComparedTopic,
   evidence = new TopicEvidence(target.service),
 ): Promise<ShapeWarner> {
-  const { service, registry, topic, root, l10n, place = 'message' } = target;
-  const teamChoices = target.choices ?? (await findNearestChoices(root, root));
-  const decoder = createTopicDecoder(topic, { registry, teamChoices, detects: true, skipsLarge: true, l10n });
+  const { service, topic, l10n, place = 'message' } = target;
+  const { teamChoices, decoder } = await loadDecoder(target);
   const readSample = async () => (await evidence.read(topic)).applications;
   const shape = await loadTopicShape(service, topic, decoder, { readSample });
   const checkShape: ShapeWarner = (message) => {
@@ -73,9 +74,7 @@ export async function createShapeWarner(
       const remedies = [...listFixes(warning, message, shape), allowMismatch];
       if (!missesBinaryKey(message, shape) || target.encoders?.get('key')?.isExplicit)
         return { text, remedies };
-      if (place === 'message') remedies.push(sendTextKey);
-      const error = new LineError(message.line, 'This tombstone would miss its key. {0}', text);
-      throw error.withRemedies('missingEncoder', ...remedies);
+      throw createTombstoneError(message, text, remedies, place);
     });
   };
   if (shape !== undefined && shape.sampleSize >= minSampleSize) return checkShape;
@@ -83,9 +82,54 @@ export async function createShapeWarner(
   return (message) => [...checkSubjects(message), ...checkShape(message)];
 }
 
-function missesBinaryKey({ key, value }: LineMessage, { encodings }: TopicShape): boolean {
-  const hasBinaryKeys = /^(?:binary|format:(?!string))/.test(encodings.key ?? '');
-  return value === null && hasBinaryKeys && key !== undefined && isReadableText(key);
+/**
+ * Returns a check that rejects a text tombstone if the topic has too few messages of applications for a
+ * comparison, and all its recent keys have one binary format. Eddy's own messages count here, because a
+ * tombstone must match their keys too.
+ */
+export async function createTombstoneCheck(
+  target: ComparedTopic,
+  evidence: TopicEvidence,
+): Promise<(message: LineMessage) => void> {
+  const { service, topic, l10n, place = 'message' } = target;
+  const { applications } = await evidence.read(topic);
+  if (applications.length >= minSampleSize || target.encoders?.get('key')?.isExplicit) return () => {};
+  const { decoder } = await loadDecoder(target);
+  // The shared sample lacks the messages of the earlier blocks of a run.
+  const shape = await loadTopicShape(service, topic, decoder, { includesOwn: true });
+  const format = shape?.example.keyFormat ?? '';
+  return (message) => {
+    if (shape?.encodings.key !== `format:${format}` || !missesBinaryKey(message, shape)) return;
+    if (hasEncoding(message, 'key', shape.encodings.key)) return;
+    const reason = l10n.t('The key is text, but the recent keys have the format {0}.', format);
+    const remedies: Remedy[] = [{ option: 'key-format', value: format, goal: encodeGoal }, allowMismatch];
+    throw createTombstoneError(message, reason, remedies, place);
+  };
+}
+
+export function isTextTombstone({ key, value }: LineMessage): boolean {
+  return value === null && key !== undefined && isReadableText(key);
+}
+
+async function loadDecoder({ registry, topic, root, l10n, choices }: ComparedTopic) {
+  const teamChoices = choices ?? (await findNearestChoices(root, root));
+  const decoder = createTopicDecoder(topic, { registry, teamChoices, detects: true, skipsLarge: true, l10n });
+  return { teamChoices, decoder };
+}
+
+function missesBinaryKey(message: LineMessage, { encodings }: TopicShape): boolean {
+  return /^(?:binary|format:(?!string))/.test(encodings.key ?? '') && isTextTombstone(message);
+}
+
+function createTombstoneError(
+  { line }: LineMessage,
+  reason: string,
+  remedies: readonly Remedy[],
+  place: ComparedTopic['place'],
+): LineError {
+  const error = new LineError(line, 'This tombstone would miss its key. {0}', reason);
+  const textRemedies = place === 'message' ? [sendTextKey] : [];
+  return error.withRemedies('missingEncoder', ...remedies, ...textRemedies);
 }
 
 /** Reports a key or a value that has a subject but no schema ID. */
@@ -134,7 +178,7 @@ function listFixes({ field, values, fix }: ShapeWarning, message: LineMessage, s
   const [format, schema] = [fixed[`${field}Format`], fixed[`${field}Schema`]];
   const remedies: Remedy[] = fixed.key === '' ? [] : [{ option: 'key' }];
   if (format === '') return remedies;
-  const goal = 'To encode it like the others, {0}.';
-  if (schema) return [...remedies, { option: `${field}-schema`, value: escapeUnprintable(schema), goal }];
-  return [...remedies, { option: `${field}-format`, value: format, goal }];
+  if (schema)
+    return [...remedies, { option: `${field}-schema`, value: escapeUnprintable(schema), goal: encodeGoal }];
+  return [...remedies, { option: `${field}-format`, value: format, goal: encodeGoal }];
 }

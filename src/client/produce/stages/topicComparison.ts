@@ -11,7 +11,13 @@ import {
 import type { LineMessage } from '../input/messageReader.ts';
 import { TopicEvidence } from '../topicEvidence.ts';
 import type { PublishWarning } from './publishStage.ts';
-import { type ComparedTopic, createShapeWarner, type ShapeWarner } from './shapeWarner.ts';
+import {
+  type ComparedTopic,
+  createShapeWarner,
+  createTombstoneCheck,
+  isTextTombstone,
+  type ShapeWarner,
+} from './shapeWarner.ts';
 
 const maxWarnings = 10;
 
@@ -21,6 +27,7 @@ export class TopicComparison {
   readonly #evidence: TopicEvidence;
   readonly #reported = new Set<string>();
   #shapeWarner: Promise<ShapeWarner> | undefined;
+  #tombstoneCheck: ReturnType<typeof createTombstoneCheck> | undefined;
   #frameStyles: Promise<FrameStyles> | undefined;
 
   constructor(target: ComparedTopic, evidence = new TopicEvidence(target.service)) {
@@ -31,9 +38,13 @@ export class TopicComparison {
   async check(batch: readonly LineMessage[], onWarning: (warning: PublishWarning) => void): Promise<void> {
     this.#shapeWarner ??= createShapeWarner(this.#target, this.#evidence);
     const checkShape = await this.#shapeWarner;
+    if (batch.some(isTextTombstone))
+      this.#tombstoneCheck ??= createTombstoneCheck(this.#target, this.#evidence);
+    const checkTombstone = await this.#tombstoneCheck;
     if (batch.some(hasIdPrefix)) this.#frameStyles ??= loadFrameStyles(this.#target.topic, this.#evidence);
     const styles = (await this.#frameStyles) ?? {};
     for (const message of batch) {
+      checkTombstone?.(message);
       for (const { text, remedies = [] } of [...checkShape(message), ...this.#checkFrames(message, styles)]) {
         if (this.#reported.has(text) || this.#reported.size >= maxWarnings) continue;
         this.#reported.add(text);

@@ -163,7 +163,7 @@ function isNullText(value: Uint8Array | null): boolean {
   return value !== null && parseJsonBytes(value)?.type === 'null';
 }
 
-function hasEncoding(message: MessageToSend, side: RecordSide, encoding: PayloadEncoding): boolean {
+export function hasEncoding(message: MessageToSend, side: RecordSide, encoding: PayloadEncoding): boolean {
   const bytes = message[side] ?? new Uint8Array();
   if (encoding === 'framed') return readFrame(side, bytes, message.headers ?? []) !== undefined;
   if (encoding === 'json') return isJsonText(bytes);
