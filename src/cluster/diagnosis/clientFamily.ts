@@ -76,6 +76,11 @@ export function removeNestJsPostfix(id: string): string {
   return postfix === undefined ? id : id.slice(0, -postfix.length);
 }
 
+/** Returns true if the group can be that of NestJS's `ClientKafka`. A remote cluster may not reveal the family. */
+export function mayReadNestJsReplies(groupId: string, family: ClientFamily): boolean {
+  return groupId.endsWith('-client') && (family === 'kafkajs' || family === 'unknown');
+}
+
 /** Returns true for the clients of the editor and the command line, and for practice consumers. */
 export function isEddyClientId(clientId: string): boolean {
   return isToolClientId(clientId) || isPracticeClientId(clientId);

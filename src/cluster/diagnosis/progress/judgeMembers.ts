@@ -1,6 +1,7 @@
 /** Decides whether a consumer is running for a partition, and reports what happened to it otherwise. */
 
-import { formatMember, listSubscribedTopics, type MemberState } from '../clusterState.ts';
+import { mayReadNestJsReplies } from '../clientFamily.ts';
+import { formatMember, type GroupState, listSubscribedTopics, type MemberState } from '../clusterState.ts';
 import { countKnownPartitions } from './addedPartitions.ts';
 import { findDepartureFact, judgeDisconnect } from './findDepartureFact.ts';
 import { isAbruptDeparture, type ProgressFact } from './groupProgress.ts';
@@ -137,9 +138,7 @@ function judgeWithoutPartitions(membership: Membership): Verdict {
   }
   if (group.members.length > 0) {
     const topics = listSubscribedTopics(group);
-    // The members of a streams group always have source topics, but Kafka does not report them.
-    const hasOtherSubscription = group.kind === 'streams' || group.members.some((item) => item.hasPattern);
-    const isIdle = topics.length === 0 && !hasOtherSubscription;
+    const isIdle = topics.length === 0 && !mayHaveOtherSubscription(group);
     return unassigned({ type: 'noPartitions', topics, isIdle });
   }
   if (lastDeparture === undefined || lastDeparture.cause === 'left')
@@ -154,4 +153,13 @@ function stopped(fact: ProgressFact): Verdict {
 
 function unassigned(fact: ProgressFact): Verdict {
   return { status: 'unassigned', isFine: false, fact };
+}
+
+/** Returns true if a group can have a subscription that names no topic. */
+function mayHaveOtherSubscription({ groupId, kind, members }: GroupState): boolean {
+  // The members of a streams group always have source topics, but Kafka does not report them.
+  if (kind === 'streams') return true;
+  // A classic member matches its pattern itself, so a pattern without matches is an empty subscription.
+  if (kind === 'classic') return !members.every(({ family }) => mayReadNestJsReplies(groupId, family));
+  return members.some(({ hasPattern }) => hasPattern);
 }

@@ -1,5 +1,6 @@
 /** Tests how the progress model distinguishes the ways in which a group stops reading a partition. */
 import assert from 'node:assert/strict';
+import type { GroupState } from '../../../../src/cluster/diagnosis/clusterState.ts';
 import { listGroupRecords } from '../../../../src/cluster/diagnosis/history/groupRecord.ts';
 import {
   findNotableMessage,
@@ -34,17 +35,34 @@ function setMembers({ cluster }: ConsumerScenario, ...members: ReturnType<typeof
 }
 
 describe('A group without partitions', () => {
-  it('needs attention only if it has a subscription, as every streams group does', () => {
+  const idle = fakeMember('idle');
+
+  function listAttention(...groups: readonly GroupState[]): readonly boolean[] {
     const { cluster } = new ConsumerScenario('kafkajs');
-    const idle = fakeMember('idle');
-    cluster.groups = [
-      fakeGroup('replies', [idle]),
-      fakeGroup('waiting', [{ ...idle, subscription: ['missing'] }]),
-      { ...fakeGroup('stream', [idle]), kind: 'streams' },
-      fakeGroup('mistyped', [{ ...idle, hasPattern: true }]),
-    ];
+    cluster.groups = [...groups];
     cluster.sendHeartbeats();
-    assert.deepEqual(readGroups(cluster).map(needsAttention), [false, true, true, true]);
+    return readGroups(cluster).map(needsAttention);
+  }
+
+  it('needs attention only if it has a subscription, as every streams group does', () => {
+    const attention = listAttention(
+      { ...fakeGroup('idle', [idle]), kind: 'consumer' },
+      fakeGroup('waiting-client', [{ ...idle, subscription: ['missing'] }]),
+      { ...fakeGroup('stream', [idle]), kind: 'streams' },
+      { ...fakeGroup('mistyped', [{ ...idle, hasPattern: true }]), kind: 'consumer' },
+    );
+    assert.deepEqual(attention, [false, true, true, true]);
+  });
+
+  it('can have a pattern without matches in the classic protocol, unless it is the reply group of NestJS', () => {
+    const attention = listAttention(
+      fakeGroup('web-client', [{ ...idle, family: 'kafkajs' }]),
+      fakeGroup('remote-client', [idle]),
+      fakeGroup('billing', [{ ...idle, family: 'kafkajs' }]),
+      fakeGroup('billing-server', [{ ...idle, family: 'kafkajs' }]),
+      fakeGroup('java-client', [{ ...idle, family: 'java' }]),
+    );
+    assert.deepEqual(attention, [false, false, true, true, true]);
   });
 });
 
