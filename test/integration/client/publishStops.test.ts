@@ -133,13 +133,18 @@ describe('a tombstone', () => {
     const { client } = await startEddy();
     const runBlock = async (topic: string, lines: string) =>
       (await run(client, folder.root, `PRODUCER\ntopic: ${topic}\nkey: 3\n${lines}`))[0]?.text ?? '';
-    for (const name of ['users', 'names'])
+    for (const name of ['users', 'ids', 'names'])
       await client.createTopic({ name, partitions, replicationFactor: 1, configs: compacted });
     await runBlock('users', 'key-format: long\n{}');
     assert.match(await runBlock('users', '-- @tombstone'), /would miss its key.*"key-format: long"/);
     assert.equal(await publish(client, 'users', {}), 'missingEncoder');
     for (const line of ['key-format: long', '-- @allow-mismatch'])
       assert.match(await runBlock('users', `${line}\n-- @tombstone`), /published/);
+    const blocks = ['key-format: long\n{}', '-- @tombstone'].map(
+      (end) => `PRODUCER\ntopic: ids\nkey: 3\n${end}`,
+    );
+    const [, second] = await run(client, folder.root, blocks.join('\n###\n'));
+    assert.match(second?.text ?? '', /would miss its key/, 'in the same run');
     await runBlock('names', '{}');
     assert.match(await runBlock('names', '-- @tombstone'), /published/);
   });

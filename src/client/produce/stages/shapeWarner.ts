@@ -92,11 +92,12 @@ export async function createTombstoneCheck(
   evidence: TopicEvidence,
 ): Promise<(message: LineMessage) => void> {
   const { service, topic, l10n, place = 'message' } = target;
-  const { applications } = await evidence.read(topic);
+  const { applications, readAll } = await evidence.read(topic);
   if (applications.length >= minSampleSize || target.encoders?.get('key')?.isExplicit) return () => {};
   const { decoder } = await loadDecoder(target);
   // The shared sample lacks the messages of the earlier blocks of a run.
-  const shape = await loadTopicShape(service, topic, decoder, { includesOwn: true });
+  const source = place === 'block' ? { includesOwn: true } : { readSample: readAll };
+  const shape = await loadTopicShape(service, topic, decoder, source);
   const format = shape?.example.keyFormat ?? '';
   return (message) => {
     if (shape?.encodings.key !== `format:${format}` || !missesBinaryKey(message, shape)) return;
