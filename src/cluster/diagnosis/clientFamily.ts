@@ -76,7 +76,7 @@ export function removeNestJsPostfix(id: string): string {
   return postfix === undefined ? id : id.slice(0, -postfix.length);
 }
 
-/** Returns true if the group can be that of NestJS's `ClientKafka`. A remote cluster may not reveal the family. */
+/** Returns true if the group can belong to NestJS's `ClientKafka`. A remote cluster can hide the family. */
 export function mayReadNestJsReplies(groupId: string, family: ClientFamily): boolean {
   return groupId.endsWith('-client') && (family === 'kafkajs' || family === 'unknown');
 }

@@ -1,7 +1,7 @@
 /**
- * After a handler fails, KafkaJS discards the responses that are still arriving from other brokers, and fetches
- * them again. A message can therefore arrive repeatedly without reaching the handler. Its repeats are no
- * evidence of a failure if a message on another broker was retried more often during the same time.
+ * After a handler fails, KafkaJS discards the responses that are still arriving from other brokers, and
+ * fetches them again. A message can therefore arrive repeatedly without reaching the handler. Its repeats are
+ * no evidence of a failure if a message on another broker was retried more often during the same time.
  */
 import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { ObservedClient } from '../events.ts';
