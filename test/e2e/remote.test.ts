@@ -141,7 +141,7 @@ describe('remote cluster', function () {
       },
     );
     assert.equal(status, 0, stdout + stderr);
-    assert.equal(stderr.match(/The group "billing" already has offsets/g)?.length, 1, stderr);
+    assert.equal(stderr.match(/The group "billing" already has offsets/g)?.length, 2, stderr);
     assert.match(stderr, /The topic "audit" does not exist/);
   });
 
