@@ -16,7 +16,6 @@ import type {
 import { CoordinatorOutages } from './coordinatorOutages.ts';
 import { DeliveryLog, historyResolutionMs, type Usage } from './deliveryLog.ts';
 import { DeliveryRecorder, type MessageFinder } from './deliveryRecorder.ts';
-import { DiscardedResponses } from './discardedResponses.ts';
 import { Handovers } from './handovers.ts';
 import type { Reader } from './reader.ts';
 import type { Seek, SeekRound } from './seek.ts';
@@ -59,7 +58,6 @@ export class DeliveryHistory {
   readonly earlyCommitters = new BoundedMap<string, 'known' | 'suspected'>(maxEarlyCommitters);
   readonly #topics = new Map<string, Map<number, RecordedPartition>>();
   readonly #rounds = new BoundedMap<string, SeekRound>(maxRounds);
-  readonly #discarded = new DiscardedResponses();
   /** Once it is full, any owner can have lost a log. */
   readonly #evictedOwners = new Set<DeliveryRecorder['owner']>();
   /** An upper bound between evictions. */
@@ -141,7 +139,6 @@ export class DeliveryHistory {
   addCommit(partition: TopicPartition, groupId: string, offset: number | undefined, at: number): void {
     if (offset === undefined && !this.find(partition)?.recorders.has(groupId)) return;
     const isSkip = this.#getRecorder(partition, groupId, at).addCommit(offset, at);
-    this.#discarded.clearAttempts(groupId);
     // The skipped message can have caused the repeats in the other partitions too.
     if (isSkip)
       for (const { recorders } of this.#topics.get(partition.topic)?.values() ?? [])
@@ -162,8 +159,6 @@ export class DeliveryHistory {
     const seek = recorder.addDelivery(reader, range.until, at, outage);
     if (seek !== undefined && reader.client.family === 'java')
       this.#addToRound(seek, recorder, reader.client, at);
-    if (seek !== undefined && reader.client.family === 'kafkajs' && typeof recorder.owner === 'string')
-      this.#discarded.addSeek(recorder.owner, seek, recorder.log, reader.client, at);
     this.#enforceLimit();
   }
 

@@ -24,9 +24,9 @@ export interface SeekRound {
   readonly recent: Seek[];
 }
 
-export const maxRecentSeeks = 16;
+const maxRecentSeeks = 16;
 /** The longest time between the repeated fetches from several brokers that one failure causes. */
-export const maxSkewMs = 500;
+const maxSkewMs = 500;
 
 export class Seek {
   readonly fetchOffset: number;

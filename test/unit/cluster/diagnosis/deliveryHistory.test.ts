@@ -98,51 +98,6 @@ describe('DeliveryHistory', () => {
     });
   }
 
-  describe('with KafkaJS, which discards the responses of other brokers after a failure', () => {
-    beforeEach(() => {
-      scenario = new HistoryScenario({ family: 'kafkajs' });
-    });
-
-    it('does not mark a message that is committed while another partition is stuck', () => {
-      const consumer = scenario.start();
-      repeat(2, () => consumer.fetchFromBrokers([0], 1));
-      repeat(3, () => consumer.fetchFromBrokers([0, 1], 1));
-      consumer.commit(1, 1);
-      scenario.expectStates('committed 3 seek', 1);
-      scenario.expectStates('received 5 seek !');
-    });
-
-    it('keeps the mark of equally many deliveries until the other message arrives again', () => {
-      const consumer = scenario.start();
-      repeat(3, () => consumer.fetchFromBrokers([0, 1], 1));
-      consumer.commit(1, 1);
-      scenario.expectStates('committed 3 seek !', 1);
-      consumer.fetchFromBrokers([0], 1);
-      scenario.expectStates('committed 3 seek', 1);
-    });
-
-    it('keeps the mark of retries that began before the other failure', () => {
-      const consumer = scenario.start();
-      repeat(3, () => consumer.fetchFromBrokers([1], 1));
-      repeat(7, () => consumer.fetchFromBrokers([0], 1));
-      consumer.commit(1, 1).fetchFromBrokers([0], 1);
-      scenario.expectStates('committed 3 seek !', 1);
-    });
-
-    it('keeps the mark of a second message that is not committed', () => {
-      const consumer = scenario.start().fetchFromBrokers([0], 1);
-      repeat(3, () => consumer.fetchFromBrokers([1, 0], 1));
-      scenario.expectStates('received 3 seek !', 1);
-    });
-
-    it('keeps the mark in the same response, whose partitions are all handled', () => {
-      const consumer = scenario.start();
-      repeat(3, () => consumer.fetch(0, 1, [0, 1]));
-      consumer.commit(1, 1).fetch(0, 1);
-      scenario.expectStates('committed 3 seek !', 1);
-    });
-  });
-
   it('does not count the messages behind one that makes the consumer restart', () => {
     repeat(2, () => scenario.start().fetch(0, 2).fetch(0, 2).fetch(0, 2).remove('left').disconnect());
     scenario.expectStates('received 6 seek !, received 1');

@@ -82,7 +82,7 @@ class PlayedConsumer {
     this.#groupId = groupId;
     this.#coordinator = connect(scenario);
     this.#fetcher = connect(scenario);
-    this.#secondFetcher = { ...connect(scenario), brokerId: 2 };
+    this.#secondFetcher = connect(scenario);
   }
 
   join(): this {
