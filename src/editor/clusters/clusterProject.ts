@@ -199,7 +199,9 @@ export class ClusterProject {
       this.#sources = sources;
       this.#brokerCount = plan.options.ports.length;
       this.#file = sources.file;
-      this.#baseline = applied?.baseline ?? listFileEntries(applied?.content ?? {});
+      // A new cluster has the file's topics before a client can connect, and so before the first comparison.
+      const appliedContent = applied?.content ?? { topics: sources.file?.content.topics ?? {} };
+      this.#baseline = applied?.baseline ?? listFileEntries(appliedContent);
       this.#stored = applied && { applied, topics: plan.options.topics };
       const options = await this.#avoidServicePorts(sources, plan.options, previous !== undefined);
       const topics = applied === undefined ? options.topics : [];

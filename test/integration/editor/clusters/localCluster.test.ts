@@ -10,6 +10,7 @@ import { noSecurity } from '../../../../src/services/clusters/embedded/embeddedS
 import { writeAppliedFile } from '../../../../src/services/project/appliedFile.ts';
 import { listFileEntries } from '../../../../src/services/project/baseline.ts';
 import { loadClusterFile } from '../../../../src/services/project/loadClusterFile.ts';
+import { mergeCluster } from '../../../../src/services/project/mergeCluster.ts';
 import { cleanUp, eventually } from '../../../conformance/support.ts';
 import { RawClient } from '../../../storedData/rawClient.ts';
 import { temporaryDirectory } from '../../../unit/cluster/server/storage/temporaryDirectory.ts';
@@ -186,6 +187,28 @@ describe('LocalCluster', () => {
     await new RawClient(port).createTopic('orders', {});
     await edit({}, 0);
     assert.deepEqual(local.project.getBaseline(undefined), listFileEntries(content));
+  });
+
+  it("merges an application's change from before the first comparison without a conflict", async () => {
+    const folder = selectProject('shop', { topics: { orders: { partitions: 1 } } });
+    const local = openWindow();
+    await local.start();
+    const { service, registry } = local.connection ?? assert.fail('no connection');
+    await service.admin.createPartitions('orders', 2);
+    await eventually('the new partition', async () => (await service.offsets(['orders']))[1]);
+    const file = await loadClusterFile(join(folder, '.eddy', 'cluster.json'));
+    const baseline = local.project.getBaseline(undefined);
+    const { content, notes } = await mergeCluster(
+      { service, registry },
+      file,
+      { baseline, selected: [] },
+      englishLocalizer,
+    );
+    assert.deepEqual(
+      notes.map(({ text }) => text(englishLocalizer)),
+      [],
+    );
+    assert.equal(content.topics?.orders?.partitions, 2);
   });
 
   it('uses the applied file of 0.16.0 as the baseline', async () => {
