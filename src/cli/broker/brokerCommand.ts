@@ -85,8 +85,9 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
   if (values['hold-paused-clients']) cluster.server.setHold('always');
   const { bootstrapServers, registryUrl } = cluster;
   const control = recorder?.attach(cluster.server);
+  const ignoresClusterFile = values['no-file'] === true;
   const ui =
-    uiAddress === undefined ? undefined : await startUi({ ...cluster, ...uiAccess }, uiAddress, control);
+    uiAddress && (await startUi({ ...cluster, ...uiAccess }, uiAddress, control, ignoresClusterFile));
   process.stdout.write(`ready ${bootstrapServers.join(',')}\n`);
   if (registryUrl !== undefined) process.stdout.write(`registry ${registryUrl}\n`);
   printListeners(options);
@@ -152,6 +153,7 @@ async function startUi(
   cluster: LaunchedCluster,
   address: UiAddress,
   inProcess: InProcessControl | undefined,
+  ignoresClusterFile: boolean,
 ): Promise<RunningUi> {
   const { server, bootstrapServers, registryUrl, security } = cluster;
   const schemaRegistry = registryUrl === undefined ? undefined : { url: registryUrl };
@@ -164,7 +166,14 @@ async function startUi(
   };
   try {
     const { serveUi } = await import('../ui/serveUi.ts');
-    return await serveUi({ ...address, portOption: '--ui-port', profile, allowsWrites: true, inProcess });
+    return await serveUi({
+      ...address,
+      portOption: '--ui-port',
+      profile,
+      allowsWrites: true,
+      inProcess,
+      ignoresClusterFile,
+    });
   } catch (error) {
     await server.close();
     throw error;

@@ -14,6 +14,7 @@ import { LiveFindings } from '../../services/clusters/live/liveFindings.ts';
 import type { ProgramNames } from '../../services/flow/programNames.ts';
 import { openScanner } from '../../services/lint/openScanner.ts';
 import type { ClusterFile } from '../../services/project/clusterFile.ts';
+import type { TargetCluster } from '../../services/project/clusterPlan.ts';
 import { mergeServerOptions } from '../../services/project/mergeServerOptions.ts';
 import { describeMissingDeclaration } from '../../services/project/topicDeclaration.ts';
 import type { DashboardClusterAccess, DashboardInputs } from '../../views/dashboard/dashboardInputs.ts';
@@ -30,6 +31,8 @@ import { openFocusStore } from './openFocusStore.ts';
 export interface FolderServicesOptions extends ConnectOptions {
   /** The absolute path of the folder with the code. */
   readonly folder: string;
+  /** True for `broker --no-file`. Publishing then does not require what the cluster file declares. */
+  readonly ignoresClusterFile?: boolean;
   warn(message: string): void;
   /** Replaces the linter's thread, which exists only in a build. */
   readonly scanner?: FolderScanner;
@@ -129,11 +132,27 @@ async function checkDeclaration(
   host: HostDialogs,
 ): Promise<boolean> {
   if (current === undefined || remote !== undefined || control === undefined) return true;
-  const declared = { ...content, ...(current.registry === undefined && { schemas: {} }) };
-  const reason = await describeMissingDeclaration(declared, topic, current, host.l10n);
-  if (reason === undefined) return true;
-  void host.notify('error', `${reason} ${host.l10n.t('To create it, run "eddy apply".')}`);
-  return false;
+  const problem = await describeProblem(current, content, topic, host.l10n);
+  if (problem !== undefined) void host.notify('error', problem);
+  return problem === undefined;
+}
+
+async function describeProblem(
+  cluster: TargetCluster,
+  content: ClusterFile,
+  topic: string,
+  l10n: Localizer,
+): Promise<string | undefined> {
+  // `eddy apply` cannot start a registry, so this remedy takes precedence.
+  if (cluster.registry === undefined) {
+    const subjectReason = await describeMissingDeclaration({ ...content, topics: {} }, topic, cluster, l10n);
+    const remedy = l10n.t(
+      'The cluster has no schema registry. Restart it with this file, and without a setting that turns the registry off.',
+    );
+    if (subjectReason !== undefined) return `${subjectReason} ${remedy}`;
+  }
+  const reason = await describeMissingDeclaration(content, topic, cluster, l10n);
+  return reason && `${reason} ${l10n.t('To create it, run "eddy apply".')}`;
 }
 
 function watchCluster(
@@ -162,7 +181,7 @@ function watchCluster(
 function toAccess(
   cluster: FolderCluster,
   { settings }: FolderProject,
-  { inProcess, profile }: ConnectOptions,
+  { inProcess, profile, ignoresClusterFile }: FolderServicesOptions,
 ): DashboardClusterAccess {
   return {
     get current() {
@@ -189,7 +208,8 @@ function toAccess(
     },
     embedded: inProcess,
     select: async () => {},
-    prepareTopic: (topic, host) => checkDeclaration(cluster, settings.clusterFile, topic, host),
+    prepareTopic: (topic, host) =>
+      checkDeclaration(cluster, ignoresClusterFile ? {} : settings.clusterFile, topic, host),
     onDidChange: cluster.onDidChange,
     explainReadOnly: (host) => {
       const name = cluster.current?.service.profile.name ?? '';

@@ -1,5 +1,6 @@
 /** Tests that the dashboard follows the cluster file when it creates a declared topic, or publishes to one. */
 import assert from 'node:assert/strict';
+import { findFreePortRange } from '../../../../scripts/codeServer.ts';
 import { eventually } from '../../../conformance/support.ts';
 import { producerSource } from '../../../unit/analysis/workspace/testFolder.ts';
 import { draft, useFolderFixture } from './folderFixture.ts';
@@ -59,5 +60,58 @@ describe('eddy ui with a pending cluster file', () => {
     await tab.session.receive({ type: 'publish', id: 'a', draft });
     assert.match(tab.getOutput(), /declares the subject orders-value, which is not registered yet/);
     assert.equal((await client.offsets(['orders']))[0]?.high, 0);
+  });
+
+  it('does not publish a file while a declared subject is missing', async () => {
+    const { client, tab } = await openProject();
+    await tab.session.receive({ type: 'publishFile', topic: 'orders' });
+    assert.equal((await client.offsets(['orders']))[0]?.high, 0);
+    assert.match(tab.getOutput(), /declares the subject orders-value, which is not registered yet/);
+  });
+
+  describe('on a cluster without a registry', () => {
+    async function publish(topic: string, { registryUrl = '', ignoresClusterFile = false } = {}) {
+      const schemas = { 'orders-value': 'order.avsc', 'payments-value': 'order.avsc' };
+      const content = { topics: { payments: {} }, schemas };
+      folder.write({ '.eddy/cluster.json': JSON.stringify(content), 'order.avsc': '"string"' });
+      const topics = ['orders', 'notes'].map((name) => ({ name, partitions: 1 }));
+      const { client, profile } = await startEddy({ topics });
+      const { openTab, cluster } = await open(
+        registryUrl === '' ? profile : { ...profile, schemaRegistry: { url: registryUrl } },
+        { ignoresClusterFile },
+      );
+      await eventually('the nodes', () => cluster.access.control);
+      const tab = openTab();
+      await tab.session.receive({ type: 'ready', view: 'publish' });
+      await tab.session.receive({ type: 'publish', id: 'a', draft: { ...draft, topic, valueFormat: '' } });
+      return { output: tab.getOutput(), count: async () => (await client.offsets([topic]))[0]?.high };
+    }
+
+    it('does not publish to a topic with a declared subject', async () => {
+      const { output, count } = await publish('orders');
+      assert.equal(await count(), 0);
+      assert.match(output, /declares the subject orders-value.*has no schema registry\. Restart it/);
+    });
+
+    it('does not advise "eddy apply" for a missing topic, because it cannot start the registry', async () => {
+      const { output } = await publish('payments');
+      assert.match(output, /declares the subject payments-value.*has no schema registry/);
+      assert.doesNotMatch(output, /eddy apply/);
+    });
+
+    it("does not publish while the port of the file's registry is closed", async () => {
+      const registryUrl = `http://127.0.0.1:${await findFreePortRange(1)}`;
+      const { output, count } = await publish('orders', { registryUrl });
+      assert.equal(await count(), 0);
+      assert.match(output, /Cannot reach the schema registry/);
+    });
+
+    it('publishes to a topic without a declared subject', async () => {
+      assert.equal(await (await publish('notes')).count(), 1);
+    });
+
+    it('publishes if the cluster was started with --no-file', async () => {
+      assert.equal(await (await publish('orders', { ignoresClusterFile: true })).count(), 1);
+    });
   });
 });
