@@ -63,6 +63,8 @@ export class AvroEncoder {
   #problems: SchemaProblem[] = [];
   /** Not part of `#problems`, because an outer union would then silently select another branch. */
   #ambiguity: SchemaProblem | undefined;
+  /** True during `#matches`. Checking its nested unions too would double the work at each level. */
+  #isMatching = false;
   /** Caches failed attempts. Otherwise nested unions would be tried repeatedly. */
   readonly #failedAttempts = new Map<JsonNode, Map<AvroType, readonly SchemaProblem[]>>();
   /** Caches the branches that were selected by comparing their rounding, for the same reason. */
@@ -249,20 +251,18 @@ export class AvroEncoder {
 
   /** Records an ambiguity if the value matches both as a wrapper (the first candidate) and as itself. */
   #checkWrapper({ start, end }: JsonNode, [wrapped, ...others]: readonly UnionCandidate[]): void {
-    if (this.#ambiguity !== undefined || wrapped === undefined) return;
+    if (this.#isMatching || this.#ambiguity !== undefined || wrapped === undefined) return;
     const plain = others.find((candidate) => this.#matches(candidate));
     if (plain === undefined || !this.#matches(wrapped)) return;
-    const [wrappedName, plainName] = [avroTypeName(wrapped.branch), avroTypeName(plain.branch)];
-    const message =
-      `This value has two meanings. For the branch ${plainName}, wrap it as {"${plainName}": …}. ` +
-      `To let its member select the branch ${wrappedName}, use the format avro(FILE) without a schema line.`;
-    this.#ambiguity = { start, end, message };
+    this.#ambiguity = { start, end, message: describeAmbiguity(wrapped.branch, plain.branch) };
   }
 
   #matches({ branch, node }: UnionCandidate): boolean {
     const { length } = this.#writer;
     const outerLoss = this.#loss;
+    this.#isMatching = true;
     const fits = this.#tryToWrite(branch, node);
+    this.#isMatching = false;
     this.#writer.truncate(length);
     this.#loss = outerLoss;
     return fits;
@@ -281,6 +281,7 @@ export class AvroEncoder {
   ): UnionCandidate | undefined {
     const { length } = this.#writer;
     const outerLoss = this.#loss;
+    const outerAmbiguity = this.#ambiguity;
     let best: { readonly candidate: UnionCandidate; readonly loss: number } | undefined;
     for (const candidate of candidates) {
       this.#loss = 0;
@@ -290,6 +291,7 @@ export class AvroEncoder {
       this.#loss = outerLoss;
       if (fits && loss === 0 && best === undefined) return candidate;
       this.#writer.truncate(length);
+      this.#ambiguity = outerAmbiguity;
       if (fits && (best === undefined || loss < best.loss)) best = { candidate, loss };
       if (fits && (loss === 0 || candidate.node !== node)) break;
     }
@@ -338,6 +340,14 @@ export class AvroEncoder {
   #report({ start, end }: JsonRange, message: string): void {
     this.#problems.push({ start, end, message });
   }
+}
+
+function describeAmbiguity(wrapped: AvroType, plain: AvroType): string {
+  const [wrappedName, plainName] = [avroTypeName(wrapped), avroTypeName(plain)];
+  const remedy = `To let its member select the branch ${wrappedName}, use the format avro(FILE) without a schema line.`;
+  // The value probably has its wrapper already. A second wrapper would make the first a part of the data.
+  if (wrapped === plain) return `This value has two meanings, because its member can also be data. ${remedy}`;
+  return `This value has two meanings. For the branch ${plainName}, wrap it as {"${plainName}": …}. ${remedy}`;
 }
 
 /** The usual case, in which no member has to be looked up by name. */

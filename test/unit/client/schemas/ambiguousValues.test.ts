@@ -80,6 +80,38 @@ describe('an Avro value with two meanings', () => {
     assert.deepEqual(encode('{"note": {"string": "x"}}'), encode('{"note": "x"}'));
   });
 
+  const mapOf = (values: unknown) => ({ type: 'map', values });
+  const recordOf = (name: string, fields: Record<string, unknown>) => ({
+    type: 'record',
+    name,
+    fields: Object.entries(fields).map(([name, type]) => ({ name, type })),
+  });
+  const findProblems = async (schema: unknown, json: string) =>
+    (await load('avro', JSON.stringify(schema))).encode(json).problems;
+
+  it('is ignored in a branch that is not selected', async () => {
+    const schema = [
+      recordOf('Ship', { note: ['string', mapOf('string')], size: 'float' }),
+      recordOf('Boat', { note: mapOf('string'), size: ['string', 'double'] }),
+    ];
+    const withSize = (size: string) => findProblems(schema, `{"note": {"string": "x"}, "size": ${size}}`);
+    assert.equal(await withSize('"small"'), undefined);
+    assert.equal(await withSize('0.123456789012'), undefined);
+    assert.equal((await withSize('1'))?.length, 1);
+  });
+
+  it('is not searched for repeatedly in nested unions', async () => {
+    const schema = recordOf('Node', { next: ['string', mapOf('Node')] });
+    const json = `${'{"next": {"string": '.repeat(30)}{"next": "x"}${'}}'.repeat(30)}`;
+    assert.equal(await findProblems(schema, json), undefined);
+  });
+
+  it('has an error that does not suggest a second wrapper, which would change the data', async () => {
+    const problems = await findProblems(['string', mapOf(['null', 'string'])], '{"map": {"string": "x"}}');
+    assert.match(problems?.[0]?.message ?? '', /two meanings.*avro\(FILE\)/);
+    assert.doesNotMatch(problems?.[0]?.message ?? '', /wrap it/);
+  });
+
   it('does not include the values that have one meaning', async () => {
     const [strict, own] = [await load('avro', avro), await load('avro(berth.avsc)')];
     for (const json of [
