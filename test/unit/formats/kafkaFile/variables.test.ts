@@ -44,6 +44,9 @@ describe('variables', () => {
     ['-- @var a = {{b}}\n-- @var b = 1', 'warning {{b}}'],
     ['-- @var a = 1\n-- @var b = {{a}}\n-- @var a = 2', ''],
     [`-- @var a = {{b}}\n${head}-- @var b = 1\n-- @var c = {{a}}{{b}}\n{{c}}`, 'warning {{b}}'],
+    ['CONSUMER\ntopic: {{a}}\n-- @var a = 1', ''],
+    [`${head}v\n###\n-- @cluster: dev\n-- @var a = 1\nCONSUMER\ntopic: {{a}}`, ''],
+    ['PRODUCER rows\ntopic: t\n{{row.name}}', 'error {{row.name}}'],
     ['-- @var a b = 1\n-- @var c', 'error a b; error -- @var c'],
     ['-- @var a = {{string.nope}}', 'error nope'],
   ];
@@ -85,6 +88,12 @@ describe('variables', () => {
     const misspelled = check(() => '{{frist}}');
     assert.equal(misspelled.length, 10_000);
     assert.equal(misspelled.filter(({ fix }) => fix?.newText === '{{first}}').length, 100);
+  });
+
+  it('offers a quick fix for only the first 100 unknown block names', () => {
+    const found = findFileProblems(parseKafkaFile(head + '{{craeted.key}}'.repeat(101)), countingFunctions());
+    assert.equal(found.length, 101);
+    assert.equal(found.filter(({ fix }) => fix !== undefined).length, 100);
   });
 
   it('substitutes variables in a consumer', () => {
