@@ -100,6 +100,11 @@ describe('an Avro value with two meanings', () => {
     assert.equal((await withSize('1'))?.length, 1);
   });
 
+  it('is found after a wrapped value with one meaning', async () => {
+    const schema = { type: 'array', items: ['string', mapOf('string')] };
+    assert.equal((await findProblems(schema, '[{"map": {"a": "x"}}, {"string": "x"}]'))?.length, 1);
+  });
+
   it('is not searched for repeatedly in nested unions', async () => {
     const schema = recordOf('Node', { next: ['string', mapOf('Node')] });
     const json = `${'{"next": {"string": '.repeat(30)}{"next": "x"}${'}}'.repeat(30)}`;

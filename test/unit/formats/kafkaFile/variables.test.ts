@@ -61,6 +61,20 @@ describe('variables', () => {
   assert.ok(located);
   const scope = createBlockScope(file, located, createRunVariables());
 
+  it("prefers a block's variable and cluster to those of the file", () => {
+    const top = '-- @cluster: dev\n-- @var a = file\n';
+    const second = '-- @cluster: prod\n-- @var a = block\n';
+    const twoBlocks = parseKafkaFile(`${top}${head}v\n###\n${second}${head}v`);
+    const found = twoBlocks.blocks.map((block) => {
+      const blockScope = createBlockScope(twoBlocks, block, createRunVariables());
+      return [blockScope.cluster, substituteText('{{a}}', blockScope)];
+    });
+    assert.deepEqual(found, [
+      ['dev', { value: 'file' }],
+      ['prod', { value: 'block' }],
+    ]);
+  });
+
   it('limits the length of a chain', () => {
     const substituteChain = (length: number) => {
       const lines = Array.from({ length }, (_item, index) => `-- @var v${index + 1} = {{v${index}}}\n`);
