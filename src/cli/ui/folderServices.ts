@@ -208,8 +208,12 @@ function toAccess(
     },
     embedded: inProcess,
     select: async () => {},
-    prepareTopic: (topic, host) =>
-      checkDeclaration(cluster, ignoresClusterFile ? {} : settings.clusterFile, topic, host),
+    async prepareTopic(topic, host) {
+      if (ignoresClusterFile) return true;
+      // The user can have saved the file since the last poll.
+      await settings.refresh();
+      return await checkDeclaration(cluster, settings.clusterFile, topic, host);
+    },
     onDidChange: cluster.onDidChange,
     explainReadOnly: (host) => {
       const name = cluster.current?.service.profile.name ?? '';
