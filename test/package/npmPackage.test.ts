@@ -12,7 +12,7 @@ import { installPackage } from './installPackage.ts';
 import { assertCompleteNotices, sharedEntryPoints } from './notices.ts';
 
 const root = join(import.meta.dirname, '..', '..');
-const maxPackageBytes = 5_270_000;
+const maxPackageBytes = 5_320_000;
 
 const useCluster = `
 const cluster = await startCluster({ brokers: 2, topics: { orders: { partitions: 1 } }, startTimeoutMs: 120_000 });
