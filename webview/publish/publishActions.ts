@@ -352,11 +352,19 @@ export function explainNaming(): void {
   post({ type: 'explainNaming' });
 }
 
+/** Unlike an edit, a late suggestion or ID must not hide that a press has published nothing. */
+function applyAdvice(message: DashboardUpdate): void {
+  const problems = state.problems.value;
+  handleAdviceMessage(message);
+  showNextIds(message);
+  if (state.problems.value !== problems)
+    state.problems.value = problems.filter(({ field }) => field === null);
+}
+
 /** Applies a message from the host, then selects the requested topic, or the cluster's only topic. */
 function handleMessage(message: DashboardUpdate): void {
   state.receive(message);
-  handleAdviceMessage(message);
-  showNextIds(message);
+  applyAdvice(message);
   handleCompletionMessage(message);
   trackDeadLetters(message);
   followTestMessage(message, withoutEmptyHeaders(state.draft.value));

@@ -524,6 +524,18 @@ describe('dashboard actions', () => {
       suggest('1', '', 'unused');
     });
 
+    it('keeps the reason why nothing was published, until the user changes the form', () => {
+      const failure = { field: null, message: 'No message was published.' };
+      page.receive({ type: 'draftProblems', id: '', problems: [failure, { field: 'key', message: 'Bad.' }] });
+      for (const key of ['14', '15']) {
+        suggest(key);
+        assert.deepEqual([draft.value.key, problems.value], [key, [failure]]);
+      }
+      publishing.changeDraft({ topic: topicName });
+      suggest('1', '', topicName);
+      assert.deepEqual(problems.value, []);
+    });
+
     it('fills in an untouched form, and renews it after a publish', () => {
       assert.deepEqual(page.last('suggest'), { type: 'suggest', topic: 'orders' });
       suggest('14');
