@@ -112,6 +112,9 @@ function startAgain(l10n: Localizer): LessonStep {
       if (controllerId < 0 || now.reading.withoutMajority)
         return { kind: 'waiting', missing: l10n.t('No controller is elected yet.') };
       if (!findSteadyStart(history, noElectionMs, isUnchanged)) return { kind: 'waiting' };
+      // While a poll is slow, the snapshots repeat its previous result. The events are always current.
+      const election = eventsSince(history, 'controller', 0).at(-1);
+      if (election !== undefined && election.nodeId !== controllerId) return { kind: 'waiting' };
       const text = l10n.t(
         'The majority elected broker {0}. Unlike a leader, the controller does not return to a restarted broker: only an election changes it.',
         controllerId,

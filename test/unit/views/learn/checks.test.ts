@@ -115,6 +115,16 @@ describe('lesson checks', () => {
     );
   });
 
+  it('does not name a controller that a later election has replaced, while the metadata is outdated', () => {
+    const history = createHistory([{ controller: 1 }, { seconds: 7, controller: 1 }]);
+    const checkAfterElection = (nodeId: number) => {
+      const events = [{ type: 'controller' as const, at: history.now.at, nodeId, before: 2 }];
+      return runCheck(controllerLesson(englishLocalizer), 3, { ...history, events });
+    };
+    assert.match(checkAfterElection(3), /^waiting/);
+    assert.match(checkAfterElection(1), /^completed: The majority elected broker 1/);
+  });
+
   it('names the current leader if it moves before the kill', () => {
     const history = createHistory([{ leaders: [3] }, { seconds: 1, leaders: [1] }]);
     assert.equal(leaderLesson(englishLocalizer).steps[0]?.action(history)?.label, 'Kill broker 1');
