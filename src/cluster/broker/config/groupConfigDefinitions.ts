@@ -13,13 +13,15 @@ export const groupConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
     'errors.deadletterqueue.copy.record.enable',
     'BOOLEAN',
     'false',
-    'Copy messages into the dead letter queue. Otherwise, only details of the failure are written.',
+    'Copy the key and the value into each dead letter. Otherwise, it has only headers.',
+    { implemented: true },
   ),
   config(
     'errors.deadletterqueue.topic.name',
     'STRING',
     '',
     'Topic for messages that the share group fails to process. Empty: none.',
+    { implemented: true },
   ),
   withBrokerLimits('share.assignment.interval.ms', 0),
   config(

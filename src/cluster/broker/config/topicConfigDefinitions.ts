@@ -65,6 +65,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
   },
   {
     name: 'errors.deadletterqueue.group.enable',
+    implemented: true,
     type: 'BOOLEAN',
     default: 'false',
     documentation: 'Allow share groups to use this topic as a dead letter queue.',

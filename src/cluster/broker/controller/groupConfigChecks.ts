@@ -31,6 +31,8 @@ export function checkGroupConfigs(
       validateConfigValue(definition, value) ?? validateBrokerLimits(brokerConfigs, definition, value);
     if (reason !== undefined) reject(reason);
   }
+  if (overrides.get('errors.deadletterqueue.topic.name')?.trim().startsWith('__'))
+    reject("errors.deadletterqueue.topic.name: DLQ topic name must not start with '__'");
   for (const kind of ['consumer', 'share', 'streams']) {
     const [timeout, interval] = [`${kind}.session.timeout.ms`, `${kind}.heartbeat.interval.ms`];
     if (!overrides.has(timeout) && !overrides.has(interval)) continue;

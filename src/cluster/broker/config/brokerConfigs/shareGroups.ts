@@ -7,14 +7,14 @@ export const shareGroups: readonly ConfigDefinition[] = [
     'BOOLEAN',
     'false',
     'Create the dead letter queue topics of share groups automatically.',
-    { dynamic: 'cluster-wide' },
+    { implemented: true, dynamic: 'cluster-wide' },
   ),
   config(
     'errors.deadletterqueue.topic.name.prefix',
     'STRING',
     'dlq.',
     'Required name prefix of dead letter queue topics. Empty: any name.',
-    { dynamic: 'cluster-wide' },
+    { implemented: true, dynamic: 'cluster-wide' },
   ),
   config(
     'group.share.assignment.interval.ms',
