@@ -1,6 +1,6 @@
 /**
  * Creates missing topics on demand: topics covered by `auto.create.topics.enable`, Kafka's internal topics,
- * and the internal topics of Kafka Streams applications.
+ * the internal topics of Kafka Streams applications, and the dead-letter topics of share groups.
  */
 import { BoundedMap } from '../../base/collections/boundedMap.ts';
 import { errorByCode, errorCodes } from '../../formats/protocol/errors.ts';
@@ -100,9 +100,10 @@ export class AutoTopicCreation {
       const failure = this.#failures.get(topic.name);
       if (failure !== undefined) errors.set(topic.name, failure.reason);
       else
-        this.#sendCreateRequest(topic, clientId, (reason) =>
-          this.#failures.set(topic.name, { reason, retryAtMs: timers.now + retryAfterMs }),
-        );
+        this.#sendCreateRequest(topic, clientId, (reason, errorCode) => {
+          if (errorCode !== errorCodes.TOPIC_ALREADY_EXISTS)
+            this.#failures.set(topic.name, { reason, retryAtMs: timers.now + retryAfterMs });
+        });
     }
     return errors;
   }

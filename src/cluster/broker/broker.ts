@@ -15,6 +15,7 @@ import { type BrokerConfigs, dynamicConfigs } from './config/configs.ts';
 import { nodeConfigs } from './config/nodeConfigs.ts';
 import { Controller } from './controller/controller.ts';
 import { diffImages } from './controller/diffImages.ts';
+import { supportedFeatures } from './controller/features.ts';
 import {
   brokerResource,
   type MetadataChange,
@@ -267,7 +268,11 @@ export class Broker {
       clusterId,
       incarnationId: newUuid(),
       listeners: [listener],
-      features: [],
+      features: Array.from(supportedFeatures, ([name, [minSupportedVersion, maxSupportedVersion]]) => ({
+        name,
+        minSupportedVersion,
+        maxSupportedVersion,
+      })),
       rack: null,
       isMigratingZkBroker: false,
       logDirs: [],

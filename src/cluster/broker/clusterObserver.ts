@@ -84,6 +84,8 @@ export interface ClusterObserver {
   replicaRoleChanged?(nodeId: number, topicId: string, partition: number): void;
   /** Called when retention has removed messages from a partition's leader. */
   messagesExpired?(topic: string, cause: RemovalCause | undefined): void;
+  /** Called when a share group's dead letters cannot be written. `reason` has the cause and the remedy. */
+  deadLetterDropped?(groupId: string, reason: string): void;
   groupEvent?(event: GroupEvent): void;
   /** Called for each group with members, when a coordinator has loaded it from the log. */
   groupLoaded?(group: GroupSnapshot): void;

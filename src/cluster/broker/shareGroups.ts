@@ -3,23 +3,16 @@
  * the partitions that the node leads, and store the delivery state.
  */
 
-import type { BrokerConfigs } from './config/configs.ts';
 import type { TopicImage } from './controller/metadataImage.ts';
 import type { CoordinatorRuntimeHost } from './coordinatorRuntime.ts';
-import type { ClientHold } from './hold/clientHold.ts';
-import type { MessageReset } from './messageReset.ts';
 import type { Peers } from './peers.ts';
 import type { Partition } from './replica/partition.ts';
 import { ShareOffsets } from './share/shareOffsets.ts';
-import { SharePartitionManager } from './share/sharePartitionManager.ts';
+import { SharePartitionManager, type SharePartitionManagerHost } from './share/sharePartitionManager.ts';
 import { ShareStateClient, type ShareStateClientHost } from './share/shareStateClient.ts';
 import { ShareCoordinator } from './shareCoordinator.ts';
 
-interface ShareGroupsHost extends CoordinatorRuntimeHost, ShareStateClientHost {
-  readonly configs: BrokerConfigs;
-  readonly hold: ClientHold;
-  readonly messageReset: MessageReset;
-}
+type ShareGroupsHost = CoordinatorRuntimeHost & ShareStateClientHost & SharePartitionManagerHost;
 
 export class ShareGroups {
   /** Reads and writes the state of a share group through the share coordinator that is responsible for it. */
@@ -32,7 +25,7 @@ export class ShareGroups {
   constructor(host: ShareGroupsHost, peers: Peers) {
     this.states = new ShareStateClient(host, peers);
     this.coordinator = new ShareCoordinator(host);
-    this.partitions = new SharePartitionManager(host, this.states);
+    this.partitions = new SharePartitionManager(host, this.states, peers);
     this.offsets = new ShareOffsets(host.image, this.states, peers, host.messageReset);
   }
 

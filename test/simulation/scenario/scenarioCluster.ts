@@ -80,6 +80,7 @@ export class ScenarioCluster {
         requestReceived: ({ connection }) => void this.connections.add(connection),
         clientHeld: ({ clientId, deadline, id }) =>
           this.note(`the ${deadline} timeout of ${clientId} in ${id} is held`),
+        deadLetterDropped: (groupId, reason) => this.note(`${groupId} drops a dead letter. ${reason}`),
         groupEvent: (event) => {
           if (event.type === 'fastRejoin')
             this.note(`fast rejoin removes ${event.clientId}, ${Math.round(event.savedMs / 1000)} s early`);

@@ -1,9 +1,11 @@
 /** Scenario commands for share groups, whose members acquire and acknowledge records. */
 import { errorByCode, errorCodes } from '../../../src/formats/protocol/errors.ts';
 import { describeShareGroupOffsetsApi } from '../../../src/formats/protocol/messages/describeShareGroupOffsets.ts';
+import { incrementalAlterConfigsApi } from '../../../src/formats/protocol/messages/incrementalAlterConfigs.ts';
 import { shareAcknowledgeApi } from '../../../src/formats/protocol/messages/shareAcknowledge.ts';
 import { shareFetchApi } from '../../../src/formats/protocol/messages/shareFetch.ts';
 import { shareGroupHeartbeatApi } from '../../../src/formats/protocol/messages/shareGroupHeartbeat.ts';
+import { dataRecords } from '../checkers/clusterInspector.ts';
 import { findCoordinator } from './groupCommands.ts';
 import type { RunCommand, Scenario } from './scenario.ts';
 import { parsePartition } from './transcript.ts';
@@ -15,6 +17,12 @@ export interface ShareSession {
 }
 
 const maxWaitMs = 1_000;
+const configPropagationMs = 10;
+const resourceTypes = new Map([
+  ['topic', 2],
+  ['brokers', 4],
+  ['group', 32],
+]);
 const acknowledgeTypeCodes = { accept: 1, release: 2, reject: 3 } as const;
 
 /** `share billing orders alice bob` joins the members one after the other. */
@@ -104,11 +112,52 @@ const left: RunCommand = (scenario, { words: [groupId = '', partitionName] }) =>
   ];
 };
 
+/** `configure group billing name=value` sets configs of a `group`, a `topic`, or all `brokers`. */
+const configure: RunCommand = ({ cluster }, { words: [type = '', resourceName = ''], options }) => {
+  const configs = Array.from(options, ([name, value]) => ({ name, configOperation: 0, value }));
+  const resources = [{ resourceType: resourceTypes.get(type) ?? 0, resourceName, configs }];
+  const response = cluster.request(cluster.controllerId ?? -1, incrementalAlterConfigsApi, { resources });
+  cluster.advance(configPropagationMs);
+  const result = response?.responses[0];
+  return result?.errorCode === errorCodes.NONE
+    ? []
+    : [`${errorName(result?.errorCode)}: ${result?.errorMessage}`];
+};
+
+/** `dead-letters dlq.orders-0` prints the key, the value and the header values of the committed records. */
+const deadLetters: RunCommand = ({ cluster }, { words: [partitionName] }) => {
+  const { topic, partition } = parsePartition(partitionName);
+  const leader = cluster.inspector.registration(topic, partition)?.leader ?? -1;
+  const replica = cluster.cluster
+    .broker(leader)
+    ?.replicas.find(cluster.inspector.image?.topicsByName.get(topic)?.id ?? '', partition);
+  if (replica === undefined) return ['no leader'];
+  const { log, highWatermark } = replica;
+  const { records } = log.read(log.logStartOffset, Infinity, highWatermark, true);
+  const lines = Array.from(dataRecords(records), ({ key, value, headers }) => {
+    const keyText = key === null ? 'no key' : `key of ${key.length} bytes`;
+    return `${keyText}, value ${value}: ${headers.map((header) => header.value).join(' | ')}`;
+  });
+  return lines.length === 0 ? ['none'] : lines;
+};
+
+/** `end-session billing alice` closes a member's share session. */
+const endSession: RunCommand = ({ cluster, sessions }, { words: [groupId = '', memberId = ''] }) => {
+  const key = `${groupId} ${memberId}`;
+  const body = { groupId, memberId, shareSessionEpoch: -1, topics: [] };
+  const response = cluster.request(sessions.get(key)?.nodeId ?? -1, shareAcknowledgeApi, body);
+  sessions.delete(key);
+  return response?.errorCode === errorCodes.NONE ? [] : [errorName(response?.errorCode)];
+};
+
 export const shareCommands: ReadonlyMap<string, RunCommand> = new Map([
   ['share', share],
   ['take', take],
   ['acknowledge', acknowledge],
   ['left', left],
+  ['configure', configure],
+  ['dead-letters', deadLetters],
+  ['end-session', endSession],
 ]);
 
 /** Returns the member's session, and opens a new one if the leader has changed. */

@@ -11,7 +11,7 @@ import type { Timer, Timers } from '../timers.ts';
 import { fenceBroker } from './brokerChanges.ts';
 import { BrokerSessions } from './brokerSessions.ts';
 import { clearElrRecords, electPreferredLeaders, electUncleanLeaders, maxElections } from './elections.ts';
-import { bootstrapFeatures } from './features.ts';
+import { bootstrapFeatures, migrateFeatures } from './features.ts';
 import { brokerResource, type MetadataImage } from './metadataImage.ts';
 import { encodeMetadataRecord, type MetadataRecord } from './metadataRecord.ts';
 
@@ -94,9 +94,15 @@ export class Controller {
     this.#scheduleElections('leaderless partitions', uncleanElectionIntervalMs, electUncleanLeaders);
   }
 
-  /** Writes the initial feature levels of a new cluster, which Kafka does when the storage is formatted. */
+  /**
+   * Writes the initial feature levels of a new cluster, which Kafka does when the storage is formatted.
+   * Migrates those of a stored cluster.
+   */
   bootstrap(): void {
-    if (this.state.image.featureLevels.size > 0) return;
+    if (this.state.image.featureLevels.size > 0) {
+      this.#append(migrateFeatures(this.state.image));
+      return;
+    }
     const features = [...bootstrapFeatures].map(
       ([name, featureLevel]): MetadataRecord => ({ type: 'FeatureLevel', value: { name, featureLevel } }),
     );

@@ -7,9 +7,13 @@ import type { updateFeaturesApi } from '../../../formats/protocol/messages/updat
 import type { Decoded, Encodable } from '../../../formats/protocol/schema.ts';
 import { ApiError } from './apiError.ts';
 import type { ControllerResult, ControllerState } from './controller.ts';
+import type { MetadataImage } from './metadataImage.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
 
 type Request = Decoded<typeof updateFeaturesApi.request>;
+
+/** The level of `share.version` that adds dead-letter topics (KIP-1191). */
+export const deadLetterShareVersion = 2;
 
 /** The initial levels of Kafka 4.4, for the features that Eddy supports. Metadata version 33 is 4.4-IV2. */
 export const bootstrapFeatures: ReadonlyMap<string, number> = new Map([
@@ -18,7 +22,7 @@ export const bootstrapFeatures: ReadonlyMap<string, number> = new Map([
   ['transaction.version', 2],
   ['group.version', 1],
   ['streams.version', 1],
-  ['share.version', 1],
+  ['share.version', deadLetterShareVersion],
 ]);
 
 /**
@@ -32,12 +36,21 @@ export const supportedFeatures: ReadonlyMap<string, readonly [min: number, max: 
   ['transaction.version', [0, 2]],
   ['group.version', [0, 1]],
   ['streams.version', [0, 1]],
-  // Level 2 adds dead letter queues, which Eddy does not support.
-  ['share.version', [0, 1]],
+  ['share.version', [0, deadLetterShareVersion]],
 ]);
 
 /** The codes of Kafka's FeatureUpdate.UpgradeType. */
 const [upgrade, unsafeDowngrade] = [1, 3] as const;
+
+/**
+ * Raises `share.version` in a cluster that Eddy 0.17 or earlier has stored. Those brokers registered without
+ * features, and the current ones register with them. So this happens once, and a later downgrade remains.
+ */
+export function migrateFeatures({ featureLevels, brokers }: MetadataImage): readonly MetadataRecord[] {
+  const isMigrated = [...brokers.values()].some(({ features }) => features.length > 0);
+  if (featureLevels.get('share.version') !== 1 || isMigrated) return [];
+  return [{ type: 'FeatureLevel', value: { name: 'share.version', featureLevel: deadLetterShareVersion } }];
+}
 
 /** Applies all updates or none. */
 export function updateFeatures(

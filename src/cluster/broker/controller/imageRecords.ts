@@ -46,7 +46,7 @@ function brokerRecord(broker: BrokerRegistration): MetadataRecord {
       incarnationId: broker.incarnationId,
       brokerEpoch: broker.epoch,
       endPoints: [{ name: 'PLAINTEXT', ...broker.endpoint, securityProtocol: 0 }],
-      features: [],
+      features: broker.features,
       rack: broker.rack,
       fenced: broker.fenced,
       inControlledShutdown: broker.inControlledShutdown,

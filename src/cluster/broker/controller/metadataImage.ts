@@ -26,6 +26,8 @@ export interface BrokerRegistration {
   readonly incarnationId: string;
   readonly endpoint: Endpoint;
   readonly rack: string | null;
+  /** The feature levels that the broker supports. */
+  readonly features: Extract<MetadataRecord, { type: 'RegisterBroker' }>['value']['features'];
   readonly fenced: boolean;
   readonly inControlledShutdown: boolean;
 }
@@ -271,6 +273,7 @@ export class MetadataImage {
       incarnationId: record.incarnationId,
       endpoint: { host: endpoint.host, port: endpoint.port },
       rack: record.rack,
+      features: record.features,
       fenced: record.fenced,
       inControlledShutdown: record.inControlledShutdown,
     });

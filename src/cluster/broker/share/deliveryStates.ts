@@ -6,11 +6,13 @@ export const deliveryStates = {
   /** A member holds a time-limited lock on the record. This state is never persisted. */
   acquired: 1,
   acknowledged: 2,
+  /** The record has failed, and its dead letter is not written yet (KIP-1191). */
+  archiving: 3,
   /** The record was rejected, reached the delivery limit, or does not exist. */
   archived: 4,
 } as const;
 
-/** Returns true if a record in this state is never delivered again. */
+/** Returns true if a record in this state needs no further work. */
 export function isTerminalState(state: number): boolean {
   return state === deliveryStates.acknowledged || state === deliveryStates.archived;
 }

@@ -9,12 +9,14 @@ import { type ClientHold, holdCheckIntervalMs } from '../hold/clientHold.ts';
 import type { Purgatory } from '../purgatory.ts';
 import type { Partition } from '../replica/partition.ts';
 import type { Timer, Timers } from '../timers.ts';
+import type { DeadLetterSource, DeadLetterWriter } from './deadLetterWriter.ts';
 import type { ShareGroupConfigs } from './shareGroupConfigs.ts';
 import {
   type Acknowledgement,
   type AcquiredRecords,
   type AcquireRequest,
   batchNotFoundMessage,
+  type FailedRecord,
   SharePartition,
   type StateWrite,
 } from './sharePartition.ts';
@@ -27,6 +29,7 @@ export interface LeaderSharePartitionHost {
   readonly purgatory: Purgatory;
   readonly states: ShareStateClient;
   getConfigs(groupId: string): ShareGroupConfigs;
+  createDeadLetterWriter(source: DeadLetterSource): DeadLetterWriter;
 }
 
 export type AcknowledgeCallback = (errorCode: number, errorMessage: string | null) => void;
@@ -40,11 +43,13 @@ export class LeaderSharePartition {
    * Called when the cached state is no longer valid, for example after a leader change or an offset reset.
    */
   readonly #onStale: () => void;
+  readonly #deadLetters: DeadLetterWriter;
   #sharePartition: SharePartition | undefined;
   #lockTimer: Timer | undefined;
   /** Like all times of locks, it is in `Timers.awakeMs`. */
   #locksCheckedAtMs = Number.NEGATIVE_INFINITY;
   #isClosed = false;
+  #isRetired = false;
   #errorCode: number = errorCodes.NONE;
 
   constructor(host: LeaderSharePartitionHost, groupId: string, partition: Partition, onStale: () => void) {
@@ -53,6 +58,17 @@ export class LeaderSharePartition {
     this.leaderEpoch = partition.leaderEpoch;
     this.#host = host;
     this.#onStale = onStale;
+    this.#deadLetters = host.createDeadLetterWriter({
+      groupId,
+      partition,
+      listFailures: () => this.#listFailures(),
+      archive: (failures) => this.#archive(failures),
+    });
+  }
+
+  /** True if the group's last session has ended, and only dead letters remain to be written. */
+  get isRetired(): boolean {
+    return this.#isRetired;
   }
 
   /** True if a member can acquire more records. False until the state is loaded. */
@@ -95,6 +111,7 @@ export class LeaderSharePartition {
             ? startingOffset(this.partition, this.configs.autoOffsetReset, timers.now)
             : storedOffset;
         this.#sharePartition = new SharePartition({ stateEpoch, startOffset, stateBatches });
+        this.#deadLetters.start();
         purgatory.touch(this);
       } else {
         this.#errorCode = toMemberError(response.errorCode);
@@ -134,6 +151,12 @@ export class LeaderSharePartition {
     this.#write(this.#sharePartition?.release(memberId, this.configs), done);
   }
 
+  /** Drops the cached state as soon as the waiting dead letters are written. */
+  retire(): void {
+    this.#isRetired = true;
+    if (!this.#sharePartition?.hasFailures) this.#onStale();
+  }
+
   close(): void {
     this.#isClosed = true;
     this.#errorCode ||= errorCodes.NOT_LEADER_OR_FOLLOWER;
@@ -158,11 +181,24 @@ export class LeaderSharePartition {
     states.write(this.#id, state, ({ errorCode, errorMessage = null }) => {
       sharePartition.completeWrite(id, errorCode === errorCodes.NONE, this.configs, timers.awakeMs);
       if (!this.#isClosed) this.#scheduleLockExpiry();
+      this.#deadLetters.start();
       purgatory.touch(this);
       const code = toMemberError(errorCode);
       done(code, code === errorCodes.NONE ? null : errorMessage);
       if (isStaleError(code)) this.#onStale();
+      else if (this.#isRetired) this.retire();
     });
+  }
+
+  #listFailures(): readonly FailedRecord[] {
+    if (this.#isClosed || !this.#sharePartition?.hasFailures) return [];
+    return this.#sharePartition.listFailures(this.configs);
+  }
+
+  #archive(failures: readonly FailedRecord[]): void {
+    const { timers, purgatory } = this.#host;
+    this.#write(this.#sharePartition?.archive(failures, this.configs, timers.awakeMs), () => {});
+    purgatory.touch(this);
   }
 
   /** Schedules the release of the records whose acquisition lock expires next. */

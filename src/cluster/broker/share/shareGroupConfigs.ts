@@ -6,7 +6,7 @@
 import type { BrokerConfigs } from '../config/configs.ts';
 import { resolveGroupConfig } from '../config/resolveGroupConfig.ts';
 import type { MetadataImage } from '../controller/metadataImage.ts';
-import type { DeliveryLimits } from './sharePartition.ts';
+import type { DeliveryLimits } from './inFlightRun.ts';
 
 export interface ShareGroupConfigs extends DeliveryLimits {
   /** `share.auto.offset.reset`: `latest`, `earliest` or `by_duration:PT1H`. */
@@ -24,6 +24,7 @@ export function shareGroupConfigs(
     lockDurationMs: Number(value('share.record.lock.duration.ms')),
     maxRecordLocks: Number(value('share.partition.max.record.locks')),
     canRenew: value('share.renew.acknowledge.enable') === 'true',
+    hasDeadLetterTopic: value('errors.deadletterqueue.topic.name') !== '',
     autoOffsetReset: value('share.auto.offset.reset'),
     readsCommitted: value('share.isolation.level') === 'read_committed',
   };

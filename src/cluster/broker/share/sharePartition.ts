@@ -9,31 +9,28 @@ import { errorCodes } from '../../../formats/protocol/errors.ts';
 import { ApiError } from '../controller/apiError.ts';
 import { ackTypes, typesByOffset } from './ackTypes.ts';
 import { deliveryStates, isTerminalState, type StateBatch } from './deliveryStates.ts';
-import { gapsBetween, mergeRuns, type OffsetRun, runsFrom, updateRuns } from './offsetRuns.ts';
+import {
+  canMerge,
+  checkOwner,
+  type DeliveryLimits,
+  type InFlightRun,
+  isAcquired,
+  isArchiving,
+  isAvailable,
+  newRun,
+  releasedState,
+  renewLock,
+  stateAfter,
+  unowned,
+} from './inFlightRun.ts';
+import { gapsBetween, mergeRuns, type OffsetRun, updateRuns } from './offsetRuns.ts';
 
-/** Consecutive records with the same delivery state. */
-interface InFlightRun extends OffsetRun {
-  readonly state: number;
+/** A record that waits for its dead letter. */
+export interface FailedRecord {
+  readonly offset: number;
   readonly deliveryCount: number;
-  /** The member that holds the records, or that held them before the pending write. */
-  readonly memberId: string;
-  readonly lockExpiryMs: number;
-  /** The ID of the pending write for these records, or 0 if there is none. */
-  readonly writeId: number;
-  /** The number of records that were acquired together on the first delivery. */
-  readonly firstBatchSize: number;
-}
-
-/** The limits from the group's configs. */
-export interface DeliveryLimits {
-  /** `share.delivery.count.limit`: a record that reaches this count is not delivered again. */
-  readonly maxDeliveryCount: number;
-  /** `share.record.lock.duration.ms` */
-  readonly lockDurationMs: number;
-  /** `share.partition.max.record.locks` */
-  readonly maxRecordLocks: number;
-  /** `share.renew.acknowledge.enable` */
-  readonly canRenew: boolean;
+  /** False if the record has reached the delivery limit. */
+  readonly isRejected: boolean;
 }
 
 /** A state change to persist. The caller reports the result with `completeWrite`. */
@@ -72,8 +69,6 @@ export interface Acknowledgement extends OffsetRun {
 export const batchNotFoundMessage =
   'Batch record not found. The request batch offsets are not found in the cache.';
 
-const unowned = { memberId: '', lockExpiryMs: 0, writeId: 0 };
-
 export class SharePartition {
   readonly stateEpoch: number;
   #startOffset: number;
@@ -95,6 +90,7 @@ export class SharePartition {
       ...unowned,
       state: deliveryState,
       firstBatchSize: batch.lastOffset - batch.firstOffset + 1,
+      isRejected: false,
     }));
     const lastOffset = stored.at(-1)?.lastOffset ?? -1;
     // A gap between the stored batches contains records that were still acquired when the previous leader
@@ -122,6 +118,11 @@ export class SharePartition {
   get nextLockExpiryMs(): number {
     const acquiredRuns = this.#runs.filter(isAcquired);
     return acquiredRuns.reduce((earliest, { lockExpiryMs }) => Math.min(earliest, lockExpiryMs), Infinity);
+  }
+
+  /** True if a record may wait for its dead letter. */
+  get hasFailures(): boolean {
+    return this.#runs.some(isArchiving);
   }
 
   /**
@@ -201,7 +202,8 @@ export class SharePartition {
         runs = updateRuns(runs, range, (run) => {
           checkOwner(run, memberId);
           if (type === ackTypes.renew) return renewLock(run, limits, now);
-          return { ...run, state: stateAfter(type, run, limits), writeId };
+          const isRejected = type === ackTypes.reject && limits.hasDeadLetterTopic;
+          return { ...run, state: stateAfter(type, run, limits), writeId, isRejected };
         });
       }
     }
@@ -250,17 +252,52 @@ export class SharePartition {
       if (run.writeId !== writeId) return run;
       if (isWritten) return { ...run, ...unowned };
       return run.lockExpiryMs > now
-        ? { ...run, state: deliveryStates.acquired, writeId: 0 }
-        : { ...run, ...unowned, state: releasedState(run, limits) };
+        ? { ...run, state: deliveryStates.acquired, writeId: 0, isRejected: false }
+        : { ...run, ...unowned, state: releasedState(run, limits), isRejected: false };
     });
     this.#dropCompletedRuns();
   }
 
-  /** Moves the start offset forward after the log deleted the records before `offset`. */
+  /** Returns the records that wait for their dead letter, in offset order. */
+  listFailures(limits: DeliveryLimits): readonly FailedRecord[] {
+    const failures: FailedRecord[] = [];
+    for (const run of this.#runs) {
+      if (!isArchiving(run) || run.writeId !== 0) continue;
+      const { firstOffset, lastOffset, deliveryCount } = run;
+      // After a leader change, only the delivery count shows the cause, as in Kafka.
+      const isRejected = run.isRejected || deliveryCount < limits.maxDeliveryCount;
+      for (let offset = firstOffset; offset <= lastOffset; offset++)
+        failures.push({ offset, deliveryCount, isRejected });
+    }
+    return failures;
+  }
+
+  /**
+   * Completes records whose dead letter was written or dropped. The change applies before it is persisted,
+   * because its loss only repeats a dead letter.
+   */
+  archive(failures: readonly FailedRecord[], limits: DeliveryLimits, now: number): StateWrite | undefined {
+    const writeId = this.#lastWriteId + 1;
+    const ranges = failures.map(({ offset }) => ({ firstOffset: offset, lastOffset: offset }));
+    let runs = this.#runs;
+    for (const range of mergeRuns(ranges, () => true))
+      runs = updateRuns(runs, range, (run) => ({ ...run, state: deliveryStates.archived, writeId }));
+    const change = this.#stageWrite(runs, writeId);
+    this.completeWrite(writeId, true, limits, now);
+    return change;
+  }
+
+  /**
+   * Completes the records before `offset` after the log deleted them. Those that have failed still get their
+   * dead letter.
+   */
   advanceStartOffset(offset: number): void {
     if (offset <= this.#startOffset) return;
-    this.#runs = runsFrom(this.#runs, offset);
-    this.#startOffset = offset;
+    const deleted = { firstOffset: this.#startOffset, lastOffset: offset - 1 };
+    const runs = [...this.#runs, ...gapsBetween(this.#runs, deleted).map(newRun)];
+    this.#runs = updateRuns(runs, deleted, (run) =>
+      isArchiving(run) ? run : { ...run, ...unowned, state: deliveryStates.archived },
+    );
     this.#dropCompletedRuns();
   }
 
@@ -295,37 +332,6 @@ export class SharePartition {
     this.#runs = firstIncomplete === -1 ? [] : mergeRuns(this.#runs.slice(firstIncomplete), canMerge);
     this.#startOffset = this.#runs[0]?.firstOffset ?? endOffset;
   }
-}
-
-/** Returns a run of records that have never been delivered. */
-function newRun({ firstOffset, lastOffset }: OffsetRun): InFlightRun {
-  return {
-    firstOffset,
-    lastOffset,
-    ...unowned,
-    state: deliveryStates.available,
-    deliveryCount: 0,
-    firstBatchSize: 0,
-  };
-}
-
-function isAvailable({ state, writeId }: InFlightRun): boolean {
-  return state === deliveryStates.available && writeId === 0;
-}
-
-function isAcquired({ state }: InFlightRun): boolean {
-  return state === deliveryStates.acquired;
-}
-
-function canMerge(run: InFlightRun, next: InFlightRun): boolean {
-  return (
-    run.state === next.state &&
-    run.deliveryCount === next.deliveryCount &&
-    run.memberId === next.memberId &&
-    run.lockExpiryMs === next.lockExpiryMs &&
-    run.writeId === next.writeId &&
-    run.firstBatchSize === next.firstBatchSize
-  );
 }
 
 /**
@@ -381,32 +387,4 @@ function checkRange(runs: readonly InFlightRun[], { firstOffset, lastOffset }: O
     const message = `Batch record not found. The ${which} offset in request is past acquired records.`;
     throw new ApiError(errorCodes.INVALID_REQUEST, message);
   }
-}
-
-/** @throws INVALID_RECORD_STATE unless the member holds the records and no write is pending */
-function checkOwner(run: InFlightRun, memberId: string): void {
-  const fail = (message: string): never => {
-    throw new ApiError(errorCodes.INVALID_RECORD_STATE, message);
-  };
-  if (run.writeId !== 0) {
-    fail('The record state is invalid. The acknowledgement of delivery could not be completed.');
-  }
-  if (!isAcquired(run)) fail('The batch cannot be acknowledged. The batch is not in the acquired state.');
-  if (run.memberId !== memberId) fail('Member is not the owner of batch record');
-}
-
-/** @throws INVALID_RECORD_STATE if the group does not allow lock renewal */
-function renewLock(run: InFlightRun, { canRenew, lockDurationMs }: DeliveryLimits, now: number): InFlightRun {
-  if (canRenew) return { ...run, lockExpiryMs: now + lockDurationMs };
-  const message = 'Renewing acquisition locks is not enabled for the group.';
-  throw new ApiError(errorCodes.INVALID_RECORD_STATE, message);
-}
-
-function stateAfter(type: number, run: InFlightRun, limits: DeliveryLimits): number {
-  if (type === ackTypes.accept) return deliveryStates.acknowledged;
-  return type === ackTypes.release ? releasedState(run, limits) : deliveryStates.archived;
-}
-
-function releasedState({ deliveryCount }: InFlightRun, limits: DeliveryLimits): number {
-  return deliveryCount >= limits.maxDeliveryCount ? deliveryStates.archived : deliveryStates.available;
 }

@@ -1,21 +1,17 @@
 /** Manages the share partitions that this broker leads and the share sessions of their members. */
 
-import type { BrokerConfigs } from '../config/configs.ts';
-import type { MetadataImage } from '../controller/metadataImage.ts';
 import type { ClientHold } from '../hold/clientHold.ts';
 import { partitionKey } from '../partitionKey.ts';
+import type { Peers } from '../peers.ts';
 import type { Purgatory } from '../purgatory.ts';
 import type { Partition } from '../replica/partition.ts';
-import type { Timers } from '../timers.ts';
+import { DeadLetterWriter, type DeadLetterWriterHost } from './deadLetterWriter.ts';
 import { LeaderSharePartition, type LeaderSharePartitionHost } from './leaderSharePartition.ts';
 import { shareGroupConfigs } from './shareGroupConfigs.ts';
 import { type ShareSession, ShareSessions } from './shareSessions.ts';
 import type { ShareStateClient } from './shareStateClient.ts';
 
-interface SharePartitionManagerHost {
-  readonly configs: BrokerConfigs;
-  readonly image: MetadataImage;
-  readonly timers: Timers;
+export interface SharePartitionManagerHost extends DeadLetterWriterHost {
   readonly hold: ClientHold;
   readonly purgatory: Purgatory;
 }
@@ -26,7 +22,7 @@ export class SharePartitionManager {
   /** The share partitions by group ID and partition key. */
   readonly #groups = new Map<string, Map<string, LeaderSharePartition>>();
 
-  constructor(host: SharePartitionManagerHost, states: ShareStateClient) {
+  constructor(host: SharePartitionManagerHost, states: ShareStateClient, peers: Peers) {
     const { timers, hold, purgatory } = host;
     this.#host = {
       timers,
@@ -34,6 +30,7 @@ export class SharePartitionManager {
       purgatory,
       states,
       getConfigs: (groupId) => shareGroupConfigs(host, groupId),
+      createDeadLetterWriter: (source) => new DeadLetterWriter(host, peers, source),
     };
   }
 
@@ -50,7 +47,9 @@ export class SharePartitionManager {
     const group = this.#groups.get(groupId) ?? new Map<string, LeaderSharePartition>();
     this.#groups.set(groupId, group);
     const existing = group.get(partition.key);
-    if (existing !== undefined) return existing;
+    if (existing?.isRetired === false) return existing;
+    // The offsets may have been reset since it retired. Its successor loads the unwritten dead letters.
+    existing?.close();
     const sharePartition = new LeaderSharePartition(this.#host, groupId, partition, () =>
       this.#close(sharePartition),
     );
@@ -83,8 +82,7 @@ export class SharePartitionManager {
       if (pending > 0 || this.sessions.hasGroup(groupId)) return;
       // The group's last session on this broker has ended. Drop the cached state, because an administrator
       // can reset the offsets before the next member joins.
-      for (const sharePartition of [...(this.#groups.get(groupId)?.values() ?? [])])
-        this.#close(sharePartition);
+      for (const sharePartition of [...(this.#groups.get(groupId)?.values() ?? [])]) sharePartition.retire();
     };
     for (const { topicId, partition } of partitions.values()) {
       const sharePartition = this.find(groupId, topicId, partition);

@@ -12,6 +12,7 @@ import { ClusterEventLog, formatStraysMessage } from './clusterEventLog.ts';
 /** Retention applies to each partition, and to a busy topic at every check. */
 const expiryLogIntervalMs = 3_600_000;
 const maxExpiredTopics = 10_000;
+const maxDropLines = 10_000;
 
 export function createEventLog(
   server: { readonly monitor: ClusterMonitor },
@@ -37,6 +38,7 @@ export function createObserver(
   host: Pick<ServerHost, 'log' | 'hasSeedFiles'>,
 ): ClusterObserver {
   const expiryLoggedAt = new BoundedMap<string, number>(maxExpiredTopics);
+  const loggedDrops = new BoundedMap<string, true>(maxDropLines);
   return {
     requestReceived: (request) => {
       const onResponse = server.monitor.onRequest(request);
@@ -64,6 +66,11 @@ export function createObserver(
       expiryLoggedAt.set(topic, Date.now());
       const removal = { cause, hasSeedFiles: host.hasSeedFiles };
       host.log(`topic ${topic}: ${describeRemoval(removal, englishLocalizer)}`);
+    },
+    deadLetterDropped: (groupId, reason) => {
+      const line = `group ${groupId}: dropped a dead letter. ${reason}`;
+      if (loggedDrops.get(line) === undefined) host.log(line);
+      loggedDrops.set(line, true);
     },
     groupEvent: (event) => {
       server.monitor.onGroupEvent(event);

@@ -9,7 +9,13 @@ import {
 import { errorCodes } from '../../../../../src/formats/protocol/errors.ts';
 import { seededRandom } from '../../../../simulation/seededRandom.ts';
 
-const limits = { maxDeliveryCount: 5, lockDurationMs: 30_000, maxRecordLocks: 2_000, canRenew: true };
+const limits = {
+  maxDeliveryCount: 5,
+  lockDurationMs: 30_000,
+  maxRecordLocks: 2_000,
+  canRenew: true,
+  hasDeadLetterTopic: false,
+};
 const [gap, accept, release, reject, renew] = [0, 1, 2, 3, 4] as const;
 const [available, acknowledged, archived] = [0, 2, 4] as const;
 
