@@ -81,15 +81,14 @@ export async function* readMessageBatches(
   chunks: AsyncIterable<Buffer>,
   options: MessageReaderOptions,
 ): AsyncGenerator<readonly LineMessage[]> {
-  const reader = new MessageReader(chunks, options);
   // A stream is sent while it is read, so its order is known too late.
   const order = options.fileName === undefined ? undefined : new OffsetOrder();
+  const reader = new MessageReader(chunks, options, order);
   let batch: LineMessage[] = [];
   try {
     for await (const messages of reader.read()) {
       for (const pending of messages) {
         const message = pending instanceof Promise ? await pending : pending;
-        order?.add(message);
         if (batch.push(message) < maxBatchMessages) continue;
         yield batch;
         batch = [];
@@ -115,10 +114,12 @@ class MessageReader {
   readonly #warner: InputWarner;
   /** Undefined if the user has chosen the format. */
   readonly #checker: ValueChecker | undefined;
+  readonly #order: OffsetOrder | undefined;
 
-  constructor(chunks: AsyncIterable<Buffer>, options: MessageReaderOptions) {
+  constructor(chunks: AsyncIterable<Buffer>, options: MessageReaderOptions, order: OffsetOrder | undefined) {
     const { l10n, onWarning, encoders, overrides = {} } = options;
     this.#options = options;
+    this.#order = order;
     const warnAboutLine = (line: number, text: string): void =>
       onWarning(l10n.t('Line {0}: {1}', line, text));
     this.#exportedSchemas =
@@ -325,6 +326,7 @@ class MessageReader {
       if (isSyntaxError) throw new FileSyntaxError(line, template, ...values);
       throw new LineError(line, template, ...values);
     }
+    this.#order?.add(parsed, line);
     if (encoders === undefined || !this.#exportedSchemas?.appliesTo(parsed))
       return this.#encode(parsed, line);
     // With a key field, a tombstone keeps its key.

@@ -1,17 +1,20 @@
 /** Detects an export that lists the newest messages first. It would leave each key with its oldest value. */
+import { type ParsedMessage, readExportedOffset } from '../../../formats/messages/jsonLines/readJsonLine.ts';
 import { LineError } from '../../../formats/messages/lineError.ts';
-import type { LineMessage } from './messageReader.ts';
 
 export class OffsetOrder {
-  readonly #lastOffsets = new Map<number | undefined, number>();
+  /** By the partition and the topic from which a message was exported. */
+  readonly #lastOffsets = new Map<string, number>();
   #firstDescentLine: number | undefined;
   /** True once an offset has not descended. The user may then have arranged the messages. */
   #hasOtherOrder = false;
 
-  add({ line, partition, offset }: LineMessage): void {
-    if (offset === undefined || this.#hasOtherOrder) return;
-    const last = this.#lastOffsets.get(partition);
-    this.#lastOffsets.set(partition, offset);
+  add(parsed: ParsedMessage, line: number): void {
+    const offset = this.#hasOtherOrder ? undefined : readExportedOffset(parsed);
+    if (offset === undefined) return;
+    const source = `${parsed.message.partition} ${parsed.members.get('topic')}`;
+    const last = this.#lastOffsets.get(source);
+    this.#lastOffsets.set(source, offset);
     if (last === undefined) return;
     if (offset < last) this.#firstDescentLine ??= line;
     else this.#hasOtherOrder = true;

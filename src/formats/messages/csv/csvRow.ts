@@ -171,7 +171,7 @@ export function* readCsvMessages(table: CsvTable, zone?: Zone): Generator<CsvMes
   };
   const [partition, offset, timestamp] = [column('partition'), column('offset'), column('timestamp')];
   const [key, value, headers] = [column('key'), column('value'), column('headers')];
-  const transaction = column('transaction');
+  const [topic, transaction] = [column('topic'), column('transaction')];
   const [exactKey, exactValue] = [column('exactkey'), column('exactvalue')];
   for (const { line, cells } of readRows(
     table,
@@ -181,6 +181,7 @@ export function* readCsvMessages(table: CsvTable, zone?: Zone): Generator<CsvMes
       throw new FileSyntaxError(line, 'This row repeats the header line. Remove it.');
     const row: MessageRow = {
       line,
+      topic: topic(cells).text || undefined,
       partition: readNumberCell(partition(cells)),
       offset: readNumberCell(offset(cells)),
       timestamp: readNumberCell(timestamp(cells)),
@@ -202,7 +203,7 @@ export function* readCsvMessages(table: CsvTable, zone?: Zone): Generator<CsvMes
 }
 
 interface MessageRow
-  extends Pick<TextFields, 'partition' | 'offset' | 'timestamp' | 'transaction'>,
+  extends Pick<TextFields, 'topic' | 'partition' | 'offset' | 'timestamp' | 'transaction'>,
     Readonly<Record<'key' | 'value' | 'exactKey' | 'exactValue', CsvCell>> {
   readonly line: number;
   readonly headers: string;
@@ -230,10 +231,11 @@ function readNumberCell(cell: CsvCell): number | string | null | undefined {
 }
 
 function readTextRow(
-  { line, partition, offset, timestamp, key, value, headers, transaction }: MessageRow,
+  { line, topic, partition, offset, timestamp, key, value, headers, transaction }: MessageRow,
   zone: Zone | undefined,
 ): MessageParseResult {
   const fields = {
+    topic,
     partition,
     offset,
     timestamp,
@@ -251,7 +253,7 @@ function toMessageJson(row: MessageRow): string {
     parseJsonCell(row.line, name, json);
     return json;
   };
-  const members = (['partition', 'offset', 'timestamp', 'transaction'] as const)
+  const members = (['topic', 'partition', 'offset', 'timestamp', 'transaction'] as const)
     .filter((name) => row[name] !== undefined)
     .map((name) => `"${name}":${JSON.stringify(row[name])}`);
   for (const side of ['key', 'value'] as const) {

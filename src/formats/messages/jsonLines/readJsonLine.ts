@@ -90,6 +90,7 @@ export function readExportedOffset({ message, members }: ParsedMessage): number 
 
 /** The parsed members of a message whose key and value are text. A missing member is undefined. */
 export interface TextFields {
+  readonly topic?: string | undefined;
   readonly partition: unknown;
   readonly offset: unknown;
   readonly timestamp: unknown;

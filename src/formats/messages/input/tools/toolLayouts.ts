@@ -12,7 +12,7 @@ export interface ToolField {
    * The field of Eddy's format. Without it, the field only describes where the message was stored.
    * `offset` marks undecoded data, which is not encoded with the topic's format again.
    */
-  readonly target?: RecordSide | 'headers' | 'timestamp' | 'partition' | 'offset';
+  readonly target?: RecordSide | 'headers' | 'timestamp' | 'topic' | 'partition' | 'offset';
   readonly convert?: convert.FieldConverter;
   /** The side that the tool has decoded, unless this field is null. */
   readonly schemaOf?: RecordSide;
@@ -52,7 +52,7 @@ const isOptional = true;
 export const toolLayouts: Readonly<Record<ToolFormat, ToolLayout>> = {
   kcat: {
     fields: {
-      topic: { type: text },
+      topic: { type: text, target: 'topic' },
       partition: { type: integer, target: 'partition' },
       offset: { type: integer, target: 'offset' },
       tstype: { type: /^"(?:create|logappend|unknown)"$/, isOptional },
@@ -70,7 +70,7 @@ export const toolLayouts: Readonly<Record<ToolFormat, ToolLayout>> = {
   },
   rpk: {
     fields: {
-      topic: { type: text },
+      topic: { type: text, target: 'topic' },
       key: { type: text, target: 'key', isOptional },
       value: { type: text, target: 'value', isOptional },
       value_size: { type: integer, convert: convert.rejectMissingData, isOptional },
