@@ -129,6 +129,36 @@ describe('a tombstone', () => {
     assert.equal(await new PublishPipeline({ ...options, encoders }).validate(source), 2_001);
   });
 
+  it('keeps an exported key whose bytes are printable by chance', async () => {
+    const { client } = await startEddy();
+    const toMessages = (toKey: (id: number) => Buffer) =>
+      [1, 2, 3, 4, 5, 6].map((id) => ({ key: toKey(id), value: '{}' }));
+    await fillTopic(
+      client,
+      'integers',
+      toMessages((id) => Buffer.from([0, 0, 0, id])),
+    );
+    await fillTopic(
+      client,
+      'hashes',
+      toMessages((id) => Buffer.from([0xff, 0xfe, id])),
+    );
+    const key = Buffer.from('WXYZ');
+    const exported = { partition: 0, offset: 900 };
+    const keyPartition = partitionForKey(key, partitions);
+    for (const topic of ['integers', 'hashes']) {
+      assert.equal(await publish(client, topic, { key, ...exported }), keyPartition, topic);
+      assert.equal(await publish(client, topic, { key }), 'missingEncoder', `typed for ${topic}`);
+    }
+    const edited = { key: Buffer.from('3'), ...exported };
+    assert.equal(await publish(client, 'integers', edited), 'missingEncoder');
+    const target = { service: client, topic: 'integers', l10n, registry: undefined, choices: noChoices };
+    const options = { ...target, keepsPartition: false, isDryRun: true, produceOptions: {}, onWarning() {} };
+    const encoders = new Map([['key', { format: { name: 'integer' }, isExplicit: false }]] as const);
+    const source = () => [[{ line: 1, key, value: null }]];
+    assert.equal(await new PublishPipeline({ ...options, encoders }).validate(source), 1, 'an encoded key');
+  });
+
   it('is rejected if its key is text and Eddy has published the keys as longs', async () => {
     const { client } = await startEddy();
     const runBlock = async (topic: string, lines: string) =>

@@ -2,12 +2,9 @@
 
 import type { Localizer } from '../../../base/localizer.ts';
 import { escapeUnprintable } from '../../../base/text/textWidth.ts';
-import { isReadableText } from '../../../formats/messages/bytes.ts';
-import { LineError } from '../../../formats/messages/lineError.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import {
   compareShape,
-  hasEncoding,
   minSampleSize,
   type ShapeWarning,
   selectTemplate,
@@ -49,15 +46,11 @@ interface MessageWarning {
   readonly remedies: readonly Remedy[];
 }
 
-/**
- * Returns the localized warnings about a message.
- * @throws {LineError} for a tombstone whose key is text, if the topic's keys are binary
- */
+/** Returns the localized warnings about a message. */
 export type ShapeWarner = (message: LineMessage) => readonly MessageWarning[];
 
-const encodeGoal = 'To encode it like the others, {0}.';
-const allowMismatch: Remedy = { option: 'allow-mismatch', goal: 'If this is intended, {0}.' };
-const sendTextKey: Remedy = { ...allowMismatch, option: 'key-format', value: 'string' };
+export const encodeGoal = 'To encode it like the others, {0}.';
+export const allowMismatch: Remedy = { option: 'allow-mismatch', goal: 'If this is intended, {0}.' };
 
 export async function createShapeWarner(
   target: ComparedTopic,
@@ -71,10 +64,7 @@ export async function createShapeWarner(
     if (shape === undefined) return [];
     return compareShape(message, shape).map((warning) => {
       const text = l10n.t(selectTemplate(warning, place), ...warning.values);
-      const remedies = [...listFixes(warning, message, shape), allowMismatch];
-      if (!missesBinaryKey(message, shape) || target.encoders?.get('key')?.isExplicit)
-        return { text, remedies };
-      throw createTombstoneError(message, text, remedies, place);
+      return { text, remedies: [...listFixes(warning, message, shape), allowMismatch] };
     });
   };
   if (shape !== undefined && shape.sampleSize >= minSampleSize) return checkShape;
@@ -82,55 +72,10 @@ export async function createShapeWarner(
   return (message) => [...checkSubjects(message), ...checkShape(message)];
 }
 
-/**
- * Returns a check that rejects a text tombstone if the topic has too few messages of applications for a
- * comparison, and all its recent keys have one binary format. Eddy's own messages count here, because a
- * tombstone must match their keys too.
- */
-export async function createTombstoneCheck(
-  target: ComparedTopic,
-  evidence: TopicEvidence,
-): Promise<(message: LineMessage) => void> {
-  const { service, topic, l10n, place = 'message' } = target;
-  const { applications, readAll } = await evidence.read(topic);
-  if (applications.length >= minSampleSize || target.encoders?.get('key')?.isExplicit) return () => {};
-  const { decoder } = await loadDecoder(target);
-  // The shared sample lacks the messages of the earlier blocks of a run.
-  const source = place === 'block' ? { includesOwn: true } : { readSample: readAll };
-  const shape = await loadTopicShape(service, topic, decoder, source);
-  const format = shape?.example.keyFormat ?? '';
-  return (message) => {
-    if (shape?.encodings.key !== `format:${format}` || !missesBinaryKey(message, shape)) return;
-    if (hasEncoding(message, 'key', shape.encodings.key)) return;
-    const reason = l10n.t('The key is text, but the recent keys have the format {0}.', format);
-    const remedies: Remedy[] = [{ option: 'key-format', value: format, goal: encodeGoal }, allowMismatch];
-    throw createTombstoneError(message, reason, remedies, place);
-  };
-}
-
-export function isTextTombstone({ key, value }: LineMessage): boolean {
-  return value === null && key !== undefined && isReadableText(key);
-}
-
-async function loadDecoder({ registry, topic, root, l10n, choices }: ComparedTopic) {
+export async function loadDecoder({ registry, topic, root, l10n, choices }: ComparedTopic) {
   const teamChoices = choices ?? (await findNearestChoices(root, root));
   const decoder = createTopicDecoder(topic, { registry, teamChoices, detects: true, skipsLarge: true, l10n });
   return { teamChoices, decoder };
-}
-
-function missesBinaryKey(message: LineMessage, { encodings }: TopicShape): boolean {
-  return /^(?:binary|format:(?!string))/.test(encodings.key ?? '') && isTextTombstone(message);
-}
-
-function createTombstoneError(
-  { line }: LineMessage,
-  reason: string,
-  remedies: readonly Remedy[],
-  place: ComparedTopic['place'],
-): LineError {
-  const error = new LineError(line, 'This tombstone would miss its key. {0}', reason);
-  const textRemedies = place === 'message' ? [sendTextKey] : [];
-  return error.withRemedies('missingEncoder', ...remedies, ...textRemedies);
 }
 
 /** Reports a key or a value that has a subject but no schema ID. */

@@ -11,13 +11,8 @@ import {
 import type { LineMessage } from '../input/messageReader.ts';
 import { TopicEvidence } from '../topicEvidence.ts';
 import type { PublishWarning } from './publishStage.ts';
-import {
-  type ComparedTopic,
-  createShapeWarner,
-  createTombstoneCheck,
-  isTextTombstone,
-  type ShapeWarner,
-} from './shapeWarner.ts';
+import { type ComparedTopic, createShapeWarner, type ShapeWarner } from './shapeWarner.ts';
+import { createTombstoneKeyCheck, isTextTombstone, type TombstoneKeyCheck } from './tombstoneKeyCheck.ts';
 
 const maxWarnings = 10;
 
@@ -27,7 +22,7 @@ export class TopicComparison {
   readonly #evidence: TopicEvidence;
   readonly #reported = new Set<string>();
   #shapeWarner: Promise<ShapeWarner> | undefined;
-  #tombstoneCheck: ReturnType<typeof createTombstoneCheck> | undefined;
+  #tombstoneCheck: Promise<TombstoneKeyCheck | undefined> | undefined;
   #frameStyles: Promise<FrameStyles> | undefined;
 
   constructor(target: ComparedTopic, evidence = new TopicEvidence(target.service)) {
@@ -39,7 +34,7 @@ export class TopicComparison {
     this.#shapeWarner ??= createShapeWarner(this.#target, this.#evidence);
     const checkShape = await this.#shapeWarner;
     if (batch.some(isTextTombstone))
-      this.#tombstoneCheck ??= createTombstoneCheck(this.#target, this.#evidence);
+      this.#tombstoneCheck ??= createTombstoneKeyCheck(this.#target, this.#evidence);
     const checkTombstone = await this.#tombstoneCheck;
     if (batch.some(hasIdPrefix)) this.#frameStyles ??= loadFrameStyles(this.#target.topic, this.#evidence);
     const styles = (await this.#frameStyles) ?? {};

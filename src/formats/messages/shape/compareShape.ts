@@ -182,6 +182,13 @@ export function hasEncoding(message: MessageToSend, side: RecordSide, encoding: 
   return !isPrintable && 'value' in decodeToJson(bytes, format);
 }
 
+/** Like `hasEncoding`, for bytes that are known not to be typed text. */
+export function isValidIn(bytes: Uint8Array, encoding: PayloadEncoding): boolean {
+  if (encoding === 'binary') return true;
+  const parsed = parseReadFormat(encoding.slice('format:'.length));
+  return 'value' in parsed && isPlainFormat(parsed.value) && 'value' in decodeToJson(bytes, parsed.value);
+}
+
 /** Returns undefined if the example can only be written as bytes, or if the format is not the problem. */
 function createFormatFix(
   message: MessageToSend,
