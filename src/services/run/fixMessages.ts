@@ -5,7 +5,9 @@
 import { setImmediate as pause } from 'node:timers/promises';
 import {
   EncodingError,
-  encodeTexts,
+  encodeKey,
+  encodeTypedKey,
+  encodeValue,
   type PayloadEncoder,
 } from '../../client/produce/encoding/payloadEncoders.ts';
 import type { EncoderRequest, LoadedEncoder } from '../../client/schemas/encoder.ts';
@@ -143,8 +145,11 @@ function fixSide(
   const addedKey = bytes === undefined ? literalKey(text) : undefined;
   if (addedKey !== undefined) return { ...message, key: addedKey };
   try {
-    const [key, value] = side === 'key' ? [text.key, ''] : ['', text.value];
-    return { ...message, [side]: encodeTexts(key, [value], new Map([[side, encoder]]))[0]?.[side] };
+    const selected = new Map([[side, encoder]]);
+    if (side === 'value') return { ...message, value: encodeValue(Buffer.from(text.value), selected, 1) };
+    // A fix writes a new key as the form would, so it has quotes under a schema.
+    const encode = bytes === undefined ? encodeTypedKey : encodeKey;
+    return { ...message, key: text.key === '' ? undefined : encode(text.key, selected, 1) };
   } catch (error) {
     if (error instanceof EncodingError) return undefined;
     throw error;

@@ -8,7 +8,14 @@ import type { ParsedMessage } from '../../../formats/messages/jsonLines/readJson
 import type { MessageToSend } from '../../../formats/messages/message.ts';
 import { type JsonNode, printJson, stringNode } from '../../../formats/schema/exactJson.ts';
 import { readFrame } from '../../../formats/schema/wire.ts';
-import { EncodingError, encodeMessage, encodeValue, type PayloadEncoders } from './payloadEncoders.ts';
+import {
+  EncodingError,
+  encodeKey,
+  encodeMessage,
+  encodeTypedKey,
+  encodeValue,
+  type PayloadEncoders,
+} from './payloadEncoders.ts';
 
 export class OverridingEncoder {
   readonly #overrides: MessageOverrides;
@@ -75,9 +82,8 @@ export class OverridingEncoder {
   /** Drops a header that identifies the schema of the old key. */
   #withKey(message: MessageToSend, node: JsonNode, line: number): MessageToSend {
     const text = node.type === 'string' ? node.value : printJson(node);
-    const members = new Map([['key', JSON.stringify(text)]]);
-    const keyOnly = { key: Buffer.from(text), value: null };
-    const { key } = encodeMessage({ message: keyOnly, members, editedSides: [] }, this.#encoders, line);
+    const encode = this.#overrides.keyField === undefined ? encodeTypedKey : encodeKey;
+    const key = encode(text, this.#encoders, line);
     const headers = message.headers?.filter(
       (header) => readFrame('key', new Uint8Array(), [header]) === undefined,
     );

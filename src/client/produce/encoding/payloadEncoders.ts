@@ -82,19 +82,24 @@ export function withOverrides(
 }
 
 /**
- * Encodes texts from an editor as messages with the same key. An empty key means no key. The line of an error
- * is the number of the message.
+ * Encodes a key that a field or a plain message contains. Quotes in it are a part of the key.
  * @throws {EncodingError}
  */
-export function encodeTexts(
-  keyText: string,
-  values: readonly string[],
-  encoders: PayloadEncoders,
-): readonly MessageToSend[] {
-  const keyed = { key: keyText === '' ? undefined : Buffer.from(keyText), value: null };
-  const members = new Map([['key', JSON.stringify(keyText)]]);
-  const { key } = encodeMessage({ message: keyed, editedSides: [], members }, encoders, 1);
-  return values.map((value, index) => ({ key, value: encodeValue(Buffer.from(value), encoders, index + 1) }));
+export function encodeKey(text: string, encoders: PayloadEncoders, line: number): MessageToSend['key'] {
+  const message = { key: Buffer.from(text), value: null };
+  const members = new Map([['key', JSON.stringify(text)]]);
+  return encodeMessage({ message, members, editedSides: [] }, encoders, line).key;
+}
+
+/**
+ * Encodes a key that the user has typed. If it is one JSON string that the key's schema accepts, it means its
+ * content, as in a `.kafka` file and in Confluent's console producer.
+ * @throws {EncodingError}
+ */
+export function encodeTypedKey(text: string, encoders: PayloadEncoders, line: number): MessageToSend['key'] {
+  const encoder = encoders.get('key');
+  const encoded = encoder?.schema && /^\s*"/.test(text) ? encodeText(text, encoder) : undefined;
+  return encoded instanceof Uint8Array ? encoded : encodeKey(text, encoders, line);
 }
 
 /**

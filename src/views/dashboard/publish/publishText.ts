@@ -5,7 +5,9 @@ import type { TextEncoding } from '../../../base/text/textEncoding.ts';
 import { getClusterName } from '../../../client/clusterName.ts';
 import {
   EncodingError,
-  encodeTexts,
+  encodeKey,
+  encodeTypedKey,
+  encodeValue,
   type PayloadEncoders,
 } from '../../../client/produce/encoding/payloadEncoders.ts';
 import {
@@ -162,11 +164,16 @@ async function encodeValues(
 ): Promise<readonly MessageToSend[] | undefined> {
   const { host } = target;
   const encoders = await loadFileEncoders(target);
+  const toKeyBytes = 'text' in key ? encodeTypedKey : encodeKey;
   let messageNumber = 0;
   const encode = (selected: PayloadEncoders): readonly MessageToSend[] =>
-    values.flatMap(({ text }, index) => {
+    values.map(({ text }, index) => {
       messageNumber = index + 1;
-      return encodeTexts(resolveKey(key, text) ?? '', [text], selected);
+      const keyText = resolveKey(key, text);
+      return {
+        key: keyText ? toKeyBytes(keyText, selected, 1) : undefined,
+        value: encodeValue(Buffer.from(text), selected, 1),
+      };
     });
   try {
     return encode(encoders);

@@ -1,7 +1,7 @@
 /** Tests how the editor encodes a file or a selection with the topic's schema or format. */
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
-import { encodeTexts } from '../../../../../src/client/produce/encoding/payloadEncoders.ts';
+import { encodeTypedKey, encodeValue } from '../../../../../src/client/produce/encoding/payloadEncoders.ts';
 import { loadTopicEncoders } from '../../../../../src/client/produce/encoding/topicEncoders.ts';
 import { RegistryError, type RegistryService } from '../../../../../src/client/schemas/registryService.ts';
 import { noChoices, type SchemaChoiceEntry } from '../../../../../src/client/schemas/topicChoices.ts';
@@ -58,12 +58,12 @@ describe('the default encoders of a topic', () => {
 
   it('encodes a selection and its key', async () => {
     const encoders = await loadEncoders('orders', listedRegistry, { format: 'short' });
-    assert.deepEqual(encodeTexts('3', ['{"id":1}'], encoders).map(toHex), ['0003 000000000702']);
-    assert.deepEqual(
-      encodeTexts('', ['{"id":1}'], encoders).map(({ key }) => key),
-      [undefined],
+    const key = encodeTypedKey('3', encoders, 1);
+    assert.equal(
+      toHex({ key, value: encodeValue(Buffer.from('{"id":1}'), encoders, 1) }),
+      '0003 000000000702',
     );
-    assert.throws(() => encodeTexts('3', ['{"id":1}', 'x'], encoders), { line: 2 });
+    assert.throws(() => encodeValue(Buffer.from('x'), encoders, 2), { line: 2 });
   });
 
   it('has no encoder without a schema, or for a format that is only for reading', async () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { brokerError } from '../../../../../src/client/errors.ts';
-import { EncodingError, encodeTexts } from '../../../../../src/client/produce/encoding/payloadEncoders.ts';
+import { EncodingError, encodeValue } from '../../../../../src/client/produce/encoding/payloadEncoders.ts';
 import { type PublishChoices, planPublishing } from '../../../../../src/client/produce/planPublishing.ts';
 import { RegistryError, type RegistryService } from '../../../../../src/client/schemas/registryService.ts';
 import { errorCodes } from '../../../../../src/formats/protocol/errors.ts';
@@ -241,7 +241,7 @@ describe('the schema of new JSON', () => {
   it('names the option that sends text if the registry fails', async () => {
     const encoders = await planEncoders({}, 'orders', failingRegistry, { recent: fromHex(order) });
     assert.throws(
-      () => encodeTexts('', [line], encoders),
+      () => encodeValue(Buffer.from(line), encoders, 1),
       (error: EncodingError) => error.remedies.some(({ value }) => value === 'string'),
     );
   });
@@ -250,7 +250,7 @@ describe('the schema of new JSON', () => {
     const registry = withRules({ domainRules: [{ name: 'mask', type: 'ENCRYPT' }] });
     const encoders = await planEncoders({}, 'orders', registry);
     assert.throws(
-      () => encodeTexts('', [line], encoders),
+      () => encodeValue(Buffer.from(line), encoders, 1),
       (error) => error instanceof EncodingError && error.remedies.length === 0,
     );
   });

@@ -145,6 +145,14 @@ describe('publishText', () => {
     file.acceptsNotification = true;
     assert.deepEqual(await file.publish('text'), ['undefined text']);
   });
+
+  it('removes the quotes of a typed key only under a string schema', async () => {
+    const file = new OpenFile();
+    assert.deepEqual(await file.publish('{"id":1}', '"a"'), ['"a" {"id":1}']);
+    file.topic = 'orders';
+    file.last = undefined;
+    assert.deepEqual(await file.publish('{"id":1}', '"a"'), ['\0\0\0\0\x08\x02a \0\0\0\0\x07\x02']);
+  });
 });
 
 describe('chooseKey', () => {
