@@ -3,7 +3,8 @@
 import { cleanUp } from '../conformance/support.ts';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { startConsumerAtEnd } from '../e2e/startConsumerAtEnd.ts';
-import { button, capture, messageRows } from './controls.ts';
+import { button, capture, dialog, messageRows, openView, selectTopic } from './controls.ts';
+import { waitForEqual } from './reach.ts';
 import { TestBed } from './testBed.ts';
 import { fillValue } from './valueEditor.ts';
 
@@ -99,5 +100,27 @@ describe('dead letters in the dashboard', () => {
     await capture(page, 'dead-letter-original');
     await back.click();
     await failure.getByText('Original:').waitFor();
+  });
+
+  it('prompts before it sends back a dead letter whose edited copy got no response before a reload', async () => {
+    const { eddy, page, client } = await bed.startCluster();
+    for (const name of ['urns', 'urns-dlt'])
+      await client.createTopic({ name, partitions: 1, replicationFactor: 3 });
+    const headers = [{ key: 'kafka_dlt-original-topic', value: Buffer.from('urns') }];
+    await client.produce([{ topic: 'urns-dlt', value: Buffer.from('cracked'), headers }]);
+    await openView(page, 'Messages');
+    await selectTopic(page, 'urns-dlt');
+    await messageRows(page).filter({ hasText: 'cracked' }).click();
+    await button(page, 'Edit and resend').click();
+    eddy.control('fault Produce drop-response topic=urns');
+    await page.getByText('Fault: Produce').waitFor();
+    await page.getByRole('button', { name: 'Publish', exact: true }).click();
+    await waitForEqual(async () => (await client.offsets(['urns']))[0]?.high, 1);
+    await page.reload();
+    await openView(page, 'Messages');
+    await selectTopic(page, 'urns-dlt');
+    await messageRows(page).filter({ hasText: 'cracked' }).click();
+    await button(page, 'Send back').click();
+    await dialog(page).getByText('may have been sent back already').waitFor();
   });
 });

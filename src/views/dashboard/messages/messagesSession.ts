@@ -169,7 +169,6 @@ export class MessagesSession implements ViewSession {
 
   async close(): Promise<void> {
     this.#saveSubscription.dispose();
-    this.#deadLetters.dispose();
     this.#trace.cancel();
     this.#search.close();
     this.#actions.cancelExport();

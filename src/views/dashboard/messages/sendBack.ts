@@ -14,10 +14,10 @@ import type { MessageToSend, StoredRecord } from '../../../formats/messages/mess
 import { byAge } from '../../../formats/messages/recordList.ts';
 import { isUserTopic } from '../../../formats/naming/derivedTopics.ts';
 import type { PublishHistory } from '../publish/publishHistory.ts';
+import type { SentMark } from '../publish/sentMarks.ts';
 import type { SessionConnection } from '../viewSession.ts';
 import { createTargetFinder, type TargetFinder } from './createTargetFinder.ts';
 import { type DeadLetterReport, publishDeadLetters } from './publishDeadLetters.ts';
-import type { SentMark } from './sentMarks.ts';
 
 type Service = SessionConnection['service'];
 

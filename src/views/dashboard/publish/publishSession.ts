@@ -18,9 +18,10 @@ import { FormTestMessages } from './formTestMessages.ts';
 import { withIsrShortage } from './isrShortage.ts';
 import { LargeValue } from './largeValue.ts';
 import type { PublishDependencies } from './publishDependencies.ts';
-import { type PublishOutcome, publish } from './publishing.ts';
+import { type PublishOptions, type PublishOutcome, publish } from './publishing.ts';
 import { type PublishRequest, publishRequest, type SendRequest } from './publishRequests.ts';
 import { readPastedDraft } from './readPastedDraft.ts';
+import { withResentMark } from './withResentMark.ts';
 
 interface PreparedSend extends PlannedDraft {
   readonly id: string;
@@ -283,11 +284,12 @@ export class PublishSession implements ViewSession {
     isRepeat = false,
   ): Promise<PublishOutcome | undefined> {
     const { id, connection, draft, warnings = [] } = prepared;
-    const topic = this.#frame.cluster?.topics.find(({ name }) => name === draft.topic);
-    if (topic === undefined || !this.#isCurrent(prepared)) return undefined;
+    const { cluster } = this.#frame;
+    const topic = cluster?.topics.find(({ name }) => name === draft.topic);
+    if (cluster === undefined || topic === undefined || !this.#isCurrent(prepared)) return undefined;
     const controller = new AbortController();
     this.#abortControllers.set(id, controller);
-    const outcome = await publish(connection.service, {
+    const options: PublishOptions = {
       ...prepared,
       l10n: this.#deps.formSchemas.l10n,
       warnings: [...warnings, ...this.#advisor.findWarnings(prepared).map(({ message }) => message)],
@@ -298,7 +300,10 @@ export class PublishSession implements ViewSession {
       seed: () => Math.floor(Math.random() * 2 ** 31),
       problemText: (problem) => this.#deps.problemText(problem),
       onProgress: (sent) => this.#frame.post({ type: 'progress', id, sent, total: draft.copies }),
-    }).finally(() => this.#abortControllers.delete(id));
+    };
+    const outcome = await withResentMark(draft, cluster, this.#deps.workspaceState, () =>
+      publish(connection.service, options),
+    ).finally(() => this.#abortControllers.delete(id));
     // After a failure, the form retains its IDs, so that the user can retry the same message.
     if ('send' in outcome && outcome.send.error === null) this.#advisor.recordPublished(prepared);
     return outcome;

@@ -15,7 +15,6 @@ import { DashboardViewState } from '../../../../../src/views/dashboard/dashboard
 import type { TopicSchemas } from '../../../../../src/views/dashboard/messages/messagesDecoder.ts';
 import { MessagesSession } from '../../../../../src/views/dashboard/messages/messagesSession.ts';
 import type { OpenExport } from '../../../../../src/views/dashboard/messages/runExport.ts';
-import { PublishHistory } from '../../../../../src/views/dashboard/publish/publishHistory.ts';
 import type { DashboardFrame } from '../../../../../src/views/dashboard/viewSession.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { formSchemas } from '../publish/formSchemas.ts';
@@ -80,7 +79,6 @@ export class MessagesPage {
       serviceNames: { read: async () => this.serviceNames },
       live: { snapshot: this.snapshot },
       control: () => this.control as ClusterControl | undefined,
-      publishHistory: new PublishHistory(),
       workspaceState: { get: () => undefined, update: async () => undefined },
       pickColumn: async () => undefined,
     });

@@ -13,7 +13,6 @@ import type { MessagesState } from '../../../../../src/views/dashboard/messages/
 import type { MessagesFrom } from '../../../../../src/views/dashboard/messages/messagesRequests.ts';
 import { MessagesSession } from '../../../../../src/views/dashboard/messages/messagesSession.ts';
 import type { ExportChoices } from '../../../../../src/views/dashboard/messages/runExport.ts';
-import { PublishHistory } from '../../../../../src/views/dashboard/publish/publishHistory.ts';
 import type { DashboardFrame } from '../../../../../src/views/dashboard/viewSession.ts';
 import { avroOrder, bytes, FakeRegistry, orderJson } from '../../../client/schemas/orders.ts';
 import { useFakeClock } from '../../../fakeClock.ts';
@@ -81,7 +80,6 @@ describe('MessagesSession', () => {
         return undefined;
       },
       sendBackDialogs: noDialogs,
-      publishHistory: new PublishHistory(),
       workspaceState: {
         get: (key) => stored.get(key),
         update: async (key, value) => void stored.set(key, value),

@@ -6,7 +6,7 @@ import { processZones } from '../../../../../src/base/time/timeZone.ts';
 import { localError } from '../../../../../src/client/errors.ts';
 import { SendError } from '../../../../../src/client/produce/send/sendError.ts';
 import type { RecordToSend } from '../../../../../src/formats/messages/message.ts';
-import type { DashboardUpdate } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
+import type { DashboardUpdate, Draft } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
 import { DashboardViewState } from '../../../../../src/views/dashboard/dashboardViewState.ts';
 import { MessagesSession } from '../../../../../src/views/dashboard/messages/messagesSession.ts';
 import type {
@@ -14,8 +14,9 @@ import type {
   SendBackPlan,
   SendBackResult,
 } from '../../../../../src/views/dashboard/messages/sendBack.ts';
-import { PublishHistory } from '../../../../../src/views/dashboard/publish/publishHistory.ts';
+import type { PublishOutcome } from '../../../../../src/views/dashboard/publish/publishing.ts';
 import type { PublishResult } from '../../../../../src/views/dashboard/publish/publishProtocol.ts';
+import { withResentMark } from '../../../../../src/views/dashboard/publish/withResentMark.ts';
 import { useFakeClock } from '../../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { ScriptedHost } from '../host/scriptedHost.ts';
@@ -34,7 +35,7 @@ describe('sending dead letters back', () => {
   const clock = useFakeClock();
   let cluster: FakeCluster;
   let session: MessagesSession;
-  let publishHistory: PublishHistory;
+  let state: ScriptedHost['state'];
   let onProduce: () => Promise<void>;
   let posted: DashboardUpdate[];
   let sent: RecordToSend[];
@@ -50,7 +51,7 @@ describe('sending dead letters back', () => {
     for (const name of [topic, 'orders', 'payments']) cluster.topics.set(name, [0]);
     [posted, sent, plans, outcomes, rejectedTopic] = [[], [], [], undefined, undefined];
     failingIndex = undefined;
-    publishHistory = new PublishHistory();
+    state = new ScriptedHost().state;
     onProduce = async () => {};
     const { connection } = cluster;
     const produce = async (records: readonly RecordToSend[]) => {
@@ -109,8 +110,7 @@ describe('sending dead letters back', () => {
         showMessageDiff: async () => {},
         chooseExport: async () => undefined,
         sendBackDialogs: dialogs,
-        publishHistory,
-        workspaceState: new ScriptedHost().state,
+        workspaceState: state,
         traceDialogs,
         control: () => undefined,
         live: { snapshot: undefined },
@@ -278,28 +278,58 @@ describe('sending dead letters back', () => {
     assert.deepEqual([marked, markedOffsets('possiblySent')], [[2, 1, 0], []]);
   });
 
-  it('marks an edited dead letter as possibly sent when its draft has reached the original topic', async () => {
-    await session.receive({ type: 'resendRecord', position: { topic, partition: 0, offset: 1 } });
-    const draft = posted.find((message) => message.type === 'draft')?.draft ?? assert.fail();
-    const publish = async (changes: Partial<PublishResult>) => {
-      const partitions = [{ partition: 0, first: 0, last: 0, count: 1 }];
-      const result = { id: 'send', topic: 'payments', draft, partitions, ...changes } as PublishResult;
-      publishHistory.add(cluster.connection.service.profile, result);
-      await session.receive({ type: 'recordsWindow', first: 0, count: 100 });
-      return markedOffsets('possiblySent');
-    };
-    assert.deepEqual(await publish({ partitions: [] }), []);
-    assert.deepEqual(await publish({ topic: 'orders' }), []);
-    const deadLetter = draft.deadLetter ?? assert.fail();
-    const recreated = { ...deadLetter, sourceId: 'other' };
-    assert.deepEqual(await publish({ draft: { ...draft, deadLetter: recreated } }), []);
-    assert.deepEqual(await publish({}), [1]);
-    // The session has not made this draft, as after a reload.
-    const restored = { ...draft, deadLetter: { ...deadLetter, offset: 2, timestamp: record(2).timestamp } };
-    assert.deepEqual(await publish({ draft: restored }), [2, 1]);
-    await sendBack(1);
-    assert.deepEqual([plans[0]?.hasPossiblySent, arrived()], [true, ['payments order-1']]);
-    assert.deepEqual([await publish({}), markedOffsets()], [[2], [1]]);
+  describe('after Edit and resend', () => {
+    const error = { name: 'NETWORK', message: 'lost', retriable: true };
+    const toOutcome = (result: Partial<PublishResult>): PublishOutcome => ({
+      send: { partitions: [], error: null, ...result } as PublishResult,
+    });
+    const partitions = [{ partition: 0, first: 0, last: 0, count: 1 }];
+    const stored = toOutcome({ partitions });
+    let draft: Draft;
+
+    beforeEach(async () => {
+      await session.receive({ type: 'resendRecord', position: { topic, partition: 0, offset: 1 } });
+      draft = posted.find((message) => message.type === 'draft')?.draft ?? assert.fail();
+    });
+
+    /** Returns the possibly sent offsets during the send, and after it. */
+    async function publish(outcome: PublishOutcome, changes: Partial<Draft> = {}) {
+      const listMarked = async () => {
+        await session.receive({ type: 'recordsWindow', first: 0, count: 100 });
+        return markedOffsets('possiblySent');
+      };
+      let during: readonly number[] = [];
+      const metadata = await cluster.connection.service.metadata();
+      await withResentMark({ ...draft, ...changes }, metadata, state, async () => {
+        during = await listMarked();
+        return outcome;
+      });
+      return [during, await listMarked()];
+    }
+
+    it('marks the dead letter before the send, so that Send back prompts for it', async () => {
+      assert.deepEqual(await publish(stored), [[1], [1]]);
+      await sendBack(1);
+      assert.deepEqual([plans[0]?.hasPossiblySent, arrived()], [true, ['payments order-1']]);
+      assert.deepEqual([await publish(stored), markedOffsets()], [[[], []], [1]]);
+    });
+
+    it('keeps the mark after a lost response, also if a second try is rejected', async () => {
+      assert.deepEqual(await publish(toOutcome({ error: { ...error, possiblyStored: 1 } })), [[1], [1]]);
+      assert.deepEqual(await publish(toOutcome({ error })), [[1], [1]]);
+    });
+
+    it('removes the mark only if no copy was stored', async () => {
+      assert.deepEqual(await publish({ problem: 'too large' }), [[1], []]);
+      assert.deepEqual(await publish(toOutcome({ error })), [[1], []]);
+      assert.deepEqual(await publish(toOutcome({ error, partitions })), [[1], [1]]);
+    });
+
+    it('marks nothing for another target, or in a recreated dead-letter topic', async () => {
+      assert.deepEqual(await publish(stored, { topic: 'orders' }), [[], []]);
+      const deadLetter = { ...(draft.deadLetter ?? assert.fail()), sourceId: 'other' };
+      assert.deepEqual(await publish(stored, { deadLetter }), [[], []]);
+    });
   });
 
   it('prompts for the possibly sent messages of a selection that also has unsent ones', async () => {

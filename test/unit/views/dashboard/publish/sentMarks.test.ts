@@ -1,7 +1,7 @@
 /** Tests the stored marks of Send back. */
 import assert from 'node:assert/strict';
 import type { ClusterInfo } from '../../../../../src/client/model.ts';
-import { SentMarks } from '../../../../../src/views/dashboard/messages/sentMarks.ts';
+import { SentMarks } from '../../../../../src/views/dashboard/publish/sentMarks.ts';
 import { ScriptedHost } from '../host/scriptedHost.ts';
 
 const topic = 'pots-dlt';

@@ -9,8 +9,8 @@ import type { StoredRecord } from '../../../formats/messages/message.ts';
 export type MarkedRecord = Pick<StoredRecord, 'topic' | 'partition' | 'offset' | 'timestamp'>;
 
 /**
- * A message is `possiblySent` from the start of its send until the broker has acknowledged it, and after a
- * draft that was made from it has been published.
+ * A message is `possiblySent` from the start of its send until the broker has acknowledged it, and from the
+ * start of the send of a draft that was made from it.
  */
 export type SentMark = 'sent' | 'possiblySent';
 
@@ -50,8 +50,11 @@ export class SentMarks {
     };
   }
 
-  /** @param mark undefined removes the marks */
-  set(cluster: ClusterInfo, records: readonly MarkedRecord[], mark: SentMark | undefined): void {
+  /**
+   * The marks apply immediately. The result resolves when they are stored.
+   * @param mark undefined removes the marks
+   */
+  set(cluster: ClusterInfo, records: readonly MarkedRecord[], mark: SentMark | undefined): PromiseLike<void> {
     const certainty = mark === 'possiblySent' ? { isUncertain: true } : {};
     const marks = structuredClone(this.#read());
     const toKey = createKeyFunction(cluster);
@@ -64,7 +67,7 @@ export class SentMarks {
       marks.delete(key);
       marks.set(key, spans);
     }
-    void this.#state.update(stateKey, removeOldest(marks));
+    return this.#state.update(stateKey, removeOldest(marks));
   }
 
   #read(): Marks {
@@ -73,6 +76,11 @@ export class SentMarks {
       this.#parsed = { stored, marks: new Map(storedMarks.safeParse(stored).data) };
     return this.#parsed.marks;
   }
+}
+
+/** Identifies the cluster and the topic of the dead letter from which a draft was made. */
+export function getSourceId(cluster: ClusterInfo | undefined, topic: string): string {
+  return `${cluster?.clusterId} ${cluster?.topics.find(({ name }) => name === topic)?.id}`;
 }
 
 /** A key includes the topic ID, because a recreated topic has different messages at the same offsets. */
