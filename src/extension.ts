@@ -251,7 +251,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
       activities,
     }),
     ...registerFindings(context, services, sources),
-    ...registerNaming(context, { ...sources, liveFlow }),
+    ...registerNaming(context, { ...sources, liveFlow, storagePaths: local.storagePaths }),
     ...registerTopicsInCode(context, services, sources),
     'eddy.manual.open': (location: unknown) => openManual(context.extensionUri, location),
   };

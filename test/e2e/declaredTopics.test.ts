@@ -1,4 +1,4 @@
-/** Tests that the editor's other commands follow the cluster file: create, publish, rename, start and reset. */
+/** Tests that the editor's other commands follow the cluster file: create, publish, start and reset. */
 import assert from 'node:assert/strict';
 import { renameSync } from 'node:fs';
 import { RegistryClient } from '../../src/client/schemas/registryClient.ts';
@@ -7,18 +7,10 @@ import { waitForEqual } from '../browser/reach.ts';
 import { RawClient } from '../storedData/rawClient.ts';
 import { closeDialog, openFile, pickLabel } from './commandEffects.ts';
 import { CommandWorkbench } from './commandWorkbench.ts';
-import {
-  dashboardFrame,
-  openEddy,
-  runCommand,
-  runContextMenuItem,
-  stopCluster,
-  waitForMenuResult,
-} from './workbench.ts';
+import { dashboardFrame, openEddy, runCommand, runContextMenuItem, stopCluster } from './workbench.ts';
 
 const toTopic = (name: string): string => `ecommerce.${name}.event.created.v1`;
 const [stock, price, parcel] = [toTopic('stock'), toTopic('price'), toTopic('parcel')];
-const [refund, payout] = [toTopic('refund'), toTopic('payout')];
 const schema = JSON.stringify({ type: 'record', name: 'Item', fields: [{ name: 'id', type: 'string' }] });
 const toBlock = (topic: string, lines = ''): string => `PRODUCER\ntopic: ${topic}\n${lines}{"id":"a"}\n`;
 
@@ -30,7 +22,6 @@ describe('a project with a cluster file', function () {
       [clusterFilePath]: JSON.stringify(content),
       'first.kafka': toBlock(stock, 'partition: 7\n'),
       'parcel.kafka': toBlock(parcel),
-      'refund.kafka': toBlock(refund),
       'item.avsc': schema,
     },
   });
@@ -131,30 +122,6 @@ describe('a project with a cluster file', function () {
     await waitForEqual(async () => (await new RawClient(editor.port).read(topic)).length, 1);
     await assertAvro(topic);
     await openEddy(editor.page);
-  });
-
-  it('names the subject of a renamed topic, and copies it after Create Topic', async () => {
-    const { page } = editor;
-    await editor.withAdmin((admin) => admin.createTopics({ topics: [{ topic: refund, numPartitions: 1 }] }));
-    await openRegistry().register(`${refund}-value`, { kind: 'AVRO', text: schema, references: [] });
-    await openFile(page, 'refund.kafka');
-    const title = page.locator('.quick-input-title');
-    const input = page.locator('.quick-input-box input');
-    await page.getByRole('treeitem', { name: refund }).first().waitFor();
-    await runContextMenuItem(page, refund, 'Rename in Code…');
-    await waitForMenuResult(page, refund, title.getByText(`Rename ${refund} everywhere`));
-    await input.fill(payout);
-    await input.press('Enter');
-    await title.getByText(payout).waitFor();
-    await input.press('Enter');
-    await toast(`until you copy ${refund}-value`).getByRole('button', { name: 'Create Topic…' }).click();
-    await pickLabel(page, payout);
-    await pickLabel(page, 'Create Topic');
-    assert.match(await closeDialog(page, 'Copy'), /refund.*-value -> .*payout.*-value/);
-    await status('Copied the subjects').waitFor();
-    await lens('Publish message').first().click();
-    await lens('offset 0').waitFor();
-    await assertAvro(payout);
   });
 
   it('offers Apply before the form publishes to a topic whose declared subject is missing', async () => {

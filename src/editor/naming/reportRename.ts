@@ -5,7 +5,6 @@ import type { Renames } from '../../services/rename/renamePlan.ts';
 import type { CommandCluster } from '../commands/commandCluster.ts';
 import { copyWithStatus, showNotice, showStatus } from '../common/showNotice.ts';
 import type { KnownTopics } from './knownTopics.ts';
-import { findRenamedSubjects, offerSubjectCopies } from './renamedSubjects.ts';
 
 interface MissingTopic {
   readonly name: string;
@@ -21,12 +20,11 @@ export async function reportRename(
 ): Promise<void> {
   const result = describeResult(renames, documents.length);
   const missing = await findMissingTopic(topics, cluster, renames);
-  const subjects = await findRenamedSubjects(cluster, renames);
   const [command] = commands;
   // VS Code saves a refactoring only if it changes several files and `files.refactoring.autoSave` is on.
   const unsaved = documents.filter(({ isDirty }) => isDirty);
   const hasUnseenChange = unsaved.some((document) => document !== vscode.window.activeTextEditor?.document);
-  if ((missing ?? command ?? subjects.sentence) === undefined && !hasUnseenChange) return showStatus(result);
+  if ((missing ?? command) === undefined && !hasUnseenChange) return showStatus(result);
   const sentences = [result];
   const save = vscode.l10n.t('Save Changed Files');
   const actions = hasUnseenChange ? [save] : [];
@@ -39,9 +37,6 @@ export async function reportRename(
     sentences.push(vscode.l10n.t('The topic {0} does not exist yet.', missing.name));
     actions.push(create);
   }
-  const copySubjects = vscode.l10n.t('Copy Subjects…');
-  if (subjects.sentence !== undefined) sentences.push(subjects.sentence);
-  if (missing === undefined && subjects.copies.length > 0) actions.push(copySubjects);
   if (command !== undefined) {
     const isSingle = commands.length === 1;
     const preview = isSingle ? command : `${command} …`;
@@ -59,30 +54,22 @@ export async function reportRename(
     choice = await showNotice(severity, sentences.slice(1).join(' '), ...actions.slice(1));
   }
   if (choice === undefined) return;
-  if (choice !== create && choice !== copySubjects) return await copyWithStatus(commands.join('\n'));
-  if (missing !== undefined) {
-    const isCreated = appliesFile
-      ? await cluster.runCommand('eddy.project.apply')
-      : await createTopic(topics, cluster, missing);
-    if (!isCreated) return;
-  }
-  await offerSubjectCopies(cluster, subjects.copies);
+  if (choice !== create) await copyWithStatus(commands.join('\n'));
+  else if (appliesFile) await cluster.runCommand('eddy.project.apply');
+  else if (missing !== undefined) await createTopic(topics, cluster, missing);
 }
 
-/** Returns false if the user cancels. */
 async function createTopic(
   topics: KnownTopics,
   cluster: CommandCluster,
   missing: MissingTopic,
-): Promise<boolean> {
+): Promise<void> {
   const connection = await cluster.connect();
-  if (connection === undefined) return false;
+  if (connection === undefined) return;
   // A service that restarts with the new name can auto-create the topic while the notification is open.
   await topics.refresh(true);
-  if (!connection.signal.aborted && topics.topic(missing.name) !== undefined) return true;
-  return (
-    (await cluster.runCommand('eddy.topic.create', missing.name, missing.partitionCount)) === missing.name
-  );
+  if (!connection.signal.aborted && topics.topic(missing.name) !== undefined) return;
+  await cluster.runCommand('eddy.topic.create', missing.name, missing.partitionCount);
 }
 
 /** Returns the new topic of a single rename, if the cluster has only the old one. */

@@ -12,18 +12,17 @@ import {
   type Renames,
   type RenameWarning,
 } from '../../services/rename/renamePlan.ts';
-import type { CommandCluster } from '../commands/commandCluster.ts';
 import { belongsToOtherCheckout } from '../common/findOwnFiles.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { confirmWarnings, previewEdits } from './confirmRename.ts';
+import { confirmSubjects, type SubjectSources } from './renamedSubjects.ts';
 import { reportRename } from './reportRename.ts';
 import { runCancellable } from './scanWithProgress.ts';
 import type { NameSources } from './topicOccurrences.ts';
 import { findFolder, getFolderEncoding, relativePath, toFileUri } from './workspaceFiles.ts';
 import { hasUndecodedBytes, openWorkspaceDocument } from './workspaceText.ts';
 
-export interface RenameSources extends NameSources {
-  readonly cluster: CommandCluster;
+export interface RenameSources extends NameSources, SubjectSources {
   readonly liveFlow: { readonly graph: FlowGraph };
 }
 
@@ -65,6 +64,7 @@ export async function runRename(
     void showNotice('error', text);
     return false;
   }
+  if (!(await confirmSubjects(sources, edits))) return false;
   const documents = await applyEdits(edits);
   if (documents === undefined) {
     void showNotice(

@@ -10,6 +10,15 @@ export function listDeclaredSubjects(texts: readonly RenameText[]): ReadonlySet<
   return new Set(keys);
 }
 
+/** Returns the new names of the subjects that the edits rename in a cluster file. */
+export function listRenamedSubjects(edits: readonly RenameEdit[]): readonly string[] {
+  return edits.flatMap((edit) => {
+    if (!clusterFile.test(edit.file.path)) return [];
+    const [suffix] = /^-(?:key|value)(?="\s*:)/.exec(readSurroundings(edit).after) ?? [];
+    return suffix === undefined ? [] : [edit.newName + suffix];
+  });
+}
+
 /**
  * Returns true for `TOPIC-key` or `TOPIC-value` in a cluster file, and for a reference to that subject. A
  * subject that only a registry has keeps its name, and so does one whose new name is in use.

@@ -1,7 +1,7 @@
 /** Describes and deletes the data of a workspace's stopped cluster, including a save of version 0.15. */
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { errorCode } from '../../../base/errors.ts';
-import { readdir } from '../../../base/files/retryingFs.ts';
+import { readdir, stat } from '../../../base/files/retryingFs.ts';
 import { hasOldSave } from '../../../base/storedData/oldSavePaths.ts';
 import { readSaveSummary, type SaveSummary } from '../../../base/storedData/saveSummary.ts';
 import { type ClusterDataPaths, listCandidateDirectories, listDataDirectories } from './dataPaths.ts';
@@ -36,6 +36,27 @@ export async function hasDiskData(dataDirectory: string): Promise<boolean> {
   } catch (error) {
     // An unreadable directory may have data, so nothing may replace it.
     return errorCode(error) !== 'ENOENT' && errorCode(error) !== 'ENOTDIR';
+  }
+}
+
+/** Returns false only if the topic's first partition is certainly empty on disk. Never rejects. */
+export async function mayHaveMessages(
+  { dataDirectory, oldSaveFile }: ClusterDataPaths,
+  topic: string,
+): Promise<boolean> {
+  if (hasOldSave(oldSaveFile)) return true;
+  const list = (directory: string): Promise<readonly string[]> =>
+    readdir(directory).catch((error) => (errorCode(error) === 'ENOENT' ? [] : Promise.reject(error)));
+  try {
+    for (const broker of (await list(dataDirectory)).filter((name) => brokerDataName.test(name))) {
+      if (!broker.startsWith('node-')) return true;
+      const partition = join(dataDirectory, broker, `${topic}-0`);
+      for (const name of await list(partition))
+        if (name.endsWith('.log') && (await stat(join(partition, name))).size > 0) return true;
+    }
+    return false;
+  } catch {
+    return true;
   }
 }
 
