@@ -23,7 +23,8 @@ export function toTimeLagPoints(points: readonly LagPoint[]): readonly LagPoint[
     const ages = point.ages.map((age) => (age === null ? null : age / 1_000));
     const lags = ages.slice(0, point.lags.length);
     const known = ages.filter((age) => age !== null);
-    return { ...point, lags, total: known.length === 0 ? null : Math.max(...known), received: null };
+    const hasMaximum = point.total !== null && known.length > 0;
+    return { ...point, lags, total: hasMaximum ? Math.max(...known) : null, received: null };
   });
 }
 

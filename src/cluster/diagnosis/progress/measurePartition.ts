@@ -82,7 +82,9 @@ export function measurePartition(view: PartitionView, members: MemberIndex): Mea
   if (range.lastStable >= range.end) history.blocked = undefined;
   else if (history.blocked?.offset !== range.lastStable)
     history.blocked = { offset: range.lastStable, since: source.now };
-  const start = findStart(history, range, deliveries);
+  if (history.committed === undefined && history.consumer !== undefined && deliveries.start !== undefined)
+    history.uncommittedStart = { offset: deliveries.start, memberId: history.consumer.memberId };
+  const start = findStart(history, range, deliveries.start ?? findPreviousStart(history, deliveries));
   // Wherever a consumer without a commit has started, it must read the messages that have arrived since.
   const from = start ?? (history.committed === undefined ? history.firstEnd : undefined);
   let waiting = from === undefined ? undefined : countWaiting(view, range, from, deliveries);
@@ -126,14 +128,22 @@ function measurePause(
   return members.getPausedMs(consumer.memberId, period);
 }
 
+/** Until a new owner fetches, the messages that waited for the previous owner still wait. */
+function findPreviousStart(
+  { uncommittedStart, consumer }: PartitionHistory,
+  { isAmbiguous }: Deliveries,
+): number | undefined {
+  if (isAmbiguous || uncommittedStart?.memberId === consumer?.memberId) return undefined;
+  return uncommittedStart?.offset;
+}
+
 /** A consumer applies `auto.offset.reset` if it has no commit, or if the commit is outside the log. */
 function findStart(
   { committed, firstEnd }: PartitionHistory,
   range: PartitionRange,
-  deliveries: Deliveries,
+  start: number | undefined,
 ): number | undefined {
   if (committed !== undefined && committed >= range.start && committed <= range.end) return committed;
-  const { start } = deliveries;
   if (start !== undefined && start <= range.end) return Math.max(start, range.start);
   if (committed !== undefined) return committed < range.start ? range.start : undefined;
   return (firstEnd ?? range.end) <= range.start ? range.start : undefined;

@@ -91,6 +91,8 @@ export class PartitionHistory implements TopicPartition {
   uncommittedReadAt: number | undefined;
   /** The group's first start without a commit, with its `uncommittedReadAt`, until the group commits. */
   firstStart: { readonly offset: number; readonly readAt: number } | undefined;
+  /** The offset at which a member has started without a commit. The lag counts from it during a handover. */
+  uncommittedStart: { readonly offset: number; readonly memberId: string } | undefined;
   /**
    * The commit from which the consumer should continue. Unlike `committed`, it remains until an update has
    * checked it. A client can immediately replace a commit that is out of range, and KafkaJS clears it.
@@ -129,6 +131,7 @@ export class PartitionHistory implements TopicPartition {
     const hadCommit = (this.committed ?? -1) >= 0;
     if (hadCommit && !hasAdvanced) this.rewoundAt = now;
     this.committed = committed;
+    this.uncommittedStart = undefined;
     this.wait = undefined;
   }
 
@@ -142,6 +145,7 @@ export class PartitionHistory implements TopicPartition {
   /** The next start without a commit then counts as the group's first. */
   forgetStart(): void {
     this.firstStart = undefined;
+    this.uncommittedStart = undefined;
     this.uncommittedReadAt = undefined;
   }
 

@@ -2,6 +2,7 @@
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import { offsetsTopicName } from '../../broker/group/coordinatorPartition.ts';
 import { type LagMeasurement, LagRecorder } from '../../diagnosis/lag/lagRecorder.ts';
+import type { PartitionProgress } from '../../diagnosis/progress/groupProgress.ts';
 
 /** Views also cause measurements, and can do so several times per second. */
 const minIntervalMs = 750;
@@ -12,6 +13,7 @@ export class LagMonitor {
   /** The topics that can change a lag. A cluster can have thousands that no group reads. */
   #topics: readonly string[] = [];
   #recordedAt = 0;
+  /** Undefined if a lag can change although no log changes. */
   #recordedHash: number | undefined;
 
   constructor(inspector: Pick<ClusterInspector, 'hashLogPositions'>) {
@@ -24,7 +26,8 @@ export class LagMonitor {
     const topics = new Set([offsetsTopicName]);
     for (const { partitions } of measurement.progress) for (const { topic } of partitions) topics.add(topic);
     this.#topics = [...topics];
-    this.#recordedHash = this.#inspector.hashLogPositions(this.#topics);
+    const isSettled = !measurement.progress.some(({ partitions }) => partitions.some(dependsOnFetches));
+    this.#recordedHash = isSettled ? this.#inspector.hashLogPositions(this.#topics) : undefined;
     this.recorder.record({ ...measurement, at: this.#recordedAt });
   }
 
@@ -42,4 +45,9 @@ export class LagMonitor {
   #isDue(): boolean {
     return Math.abs(Date.now() - this.#recordedAt) >= minIntervalMs;
   }
+}
+
+/** Before the first commit, the lag counts from the offset at which the consumer fetches. */
+function dependsOnFetches({ isOwned, offsets, waiting }: PartitionProgress): boolean {
+  return isOwned && offsets?.committed === undefined && waiting !== 0;
 }

@@ -100,8 +100,7 @@ export function buildLagPoints(samples: readonly LagSample[], since: number): re
     const partitions = sample.ends.map((_, partition) => partition);
     const lags = partitions.map((partition) => sample.lags[partition] ?? null);
     const known = lags.filter((lag) => lag !== null);
-    // If a partition has no end offset, an incomplete sum would look like a sudden drop in the chart.
-    const hasTotal = known.length > 0 && !sample.ends.includes(undefined);
+    const hasTotal = known.length > 0 && isComplete(sample);
     points.push({
       at: sample.at,
       isConnected: sample.isConnected,
@@ -116,6 +115,17 @@ export function buildLagPoints(samples: readonly LagSample[], since: number): re
     });
   });
   return points;
+}
+
+/**
+ * Returns false if a partition has no end offset, or has a consumer and an unknown lag. A sum without that
+ * partition would look like a sudden drop in the chart.
+ */
+function isComplete({ ends, lags, owners }: LagSample): boolean {
+  return ends.every(
+    (end, partition) =>
+      end !== undefined && (lags[partition] !== undefined || owners?.[partition] === undefined),
+  );
 }
 
 function getProcessedRate(window: readonly LagSample[], partitions: readonly number[]): number | null {

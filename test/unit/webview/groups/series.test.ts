@@ -60,6 +60,10 @@ describe('toTimeLagPoints', () => {
     assert.deepEqual([first?.lags, first?.total, first?.received], [[0.5, 2, null], 2, null]);
     assert.equal(second?.total, null);
   });
+
+  it('leaves the same gaps as the lag in messages', () => {
+    assert.equal(toTimeLagPoints([{ ...point(1_000, [1, null]), total: null }])[0]?.total, null);
+  });
 });
 
 describe('findNearestPoint', () => {

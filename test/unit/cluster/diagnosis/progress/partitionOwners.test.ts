@@ -56,6 +56,23 @@ describe('The owners of partitions', () => {
       assert.match(show([member], 1), /^unassigned 2 orders-0: No member of the group reads/);
   });
 
+  it('keep the lag of a partition without a commit until its next owner fetches', () => {
+    const readLag = (owner: MemberState): unknown => {
+      show([owner]);
+      const [partition] = readGroups(cluster)[0]?.partitions ?? [];
+      return partition?.isApproximate ? 'approximate' : partition?.waiting;
+    };
+    connect().heartbeat(groupId).readOffset(groupId).fetch(1, 3);
+    assert.equal(readLag(app), 2);
+    const next = fakeMember('next', orders);
+    const connection = connect('next').heartbeat(groupId).readOffset(groupId);
+    assert.equal(readLag(next), 2);
+    cluster.append(orders, {});
+    assert.equal(readLag(next), 3);
+    connection.fetch(4);
+    assert.equal(readLag(next), 0);
+  });
+
   it('are not needed after the offsets or the topic were deleted', () => {
     show([], 1);
     show([]);

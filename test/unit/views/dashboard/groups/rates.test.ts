@@ -220,6 +220,13 @@ describe('buildLagPoints', () => {
     );
   });
 
+  it('leaves a gap while the lag of a partition with a consumer is unknown', () => {
+    const sample = { at: 1, lags: [340, 500, undefined], ages: [], ends: [500, 500, 500], committed: [] };
+    const getTotal = (owners: (number | undefined)[]) => buildLagPoints([{ ...sample, owners }], 0)[0]?.total;
+    assert.equal(getTotal([1, 2, 0]), null);
+    assert.equal(getTotal([0, 1, undefined]), 840);
+  });
+
   it('has a received part only if it is known for all partitions with lag', () => {
     const getReceived = (lags: number[], received: (number | undefined)[]) =>
       buildLagPoints([{ at: 1, lags, received, ages: [], ends: [9, 9], committed: [] }], 0)[0]?.received;
