@@ -80,7 +80,7 @@ describe('the commands for stored data', function () {
     const picker = page.locator('.quick-input-widget');
     const deleteAll = async (button: string): Promise<string> => {
       await runViewMenuItem(page, 'Delete Data of Other Workspaces');
-      await picker.getByText('3 MiB · folder not found').waitFor();
+      await picker.getByText(/3 MiB · last used \d{4}-.* · folder not found/).waitFor();
       await picker.getByText('1 MiB · running').waitFor();
       await picker.getByRole('checkbox', { name: 'Toggle all' }).click();
       await picker.getByRole('button', { name: 'OK' }).click();

@@ -57,6 +57,9 @@ export class LocalCluster implements vscode.Disposable {
   readonly #connectionChanged = new vscode.EventEmitter<void>();
   readonly #statusChanged = new vscode.EventEmitter<void>();
   readonly #placeListener = onDidChangeConfiguredPlace(() => this.#statusChanged.fire());
+  readonly #focusListener = vscode.window.onDidChangeWindowState(({ focused }) => {
+    if (focused && this.status.kind === 'stopped') void this.#lifecycle.refreshSavedData();
+  });
   #conflict: PortConflict | undefined;
   #afterConflict: (() => unknown) | undefined;
   #naming: NamingPolicy | undefined;
@@ -250,6 +253,7 @@ export class LocalCluster implements vscode.Disposable {
 
   dispose(): void {
     this.#placeListener.dispose();
+    this.#focusListener.dispose();
     this.#connectionChanged.dispose();
     this.#statusChanged.dispose();
   }

@@ -15,6 +15,7 @@ import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withStatusProgress } from '../common/progress.ts';
 import { loadForPrompt, pickMany } from '../common/quickInputs.ts';
 import { showNotice, showStatus } from '../common/showNotice.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 
 export async function deleteOtherWorkspaceData({
   storageUri,
@@ -71,20 +72,27 @@ async function deleteAll(clusters: readonly OtherCluster[]): Promise<void> {
 }
 
 function toItem(cluster: OtherCluster): PickItem<OtherCluster> {
-  const running = cluster.isRunning ? vscode.l10n.t('running') : undefined;
+  const { folders = [], directory } = cluster;
   const missing = cluster.isFolderMissing ? vscode.l10n.t('folder not found') : undefined;
   // The end of a long path would be cut off, together with the description.
-  const names = cluster.folders?.map((folder) => basename(folder)).join(', ');
+  const names = folders.map((folder) => basename(folder)).join(', ');
   return {
-    label: names ?? formatFolders(cluster),
-    description: joinLabels([formatClusterSize(cluster), running, missing]),
-    ...(cluster.folders && { detail: formatFolders(cluster) }),
+    label: names || formatFolders(cluster),
+    description: joinLabels([formatClusterSize(cluster), formatLastUse(cluster), missing]),
+    detail: folders.join(', ') || directory,
     value: cluster,
   };
 }
 
 function formatFolders({ folders }: OtherCluster): string {
-  return folders?.join(', ') ?? vscode.l10n.t('Windows without a folder');
+  if (folders === undefined) return vscode.l10n.t('Windows without a folder');
+  return folders.length === 0 ? vscode.l10n.t('Unknown workspace') : folders.join(', ');
+}
+
+function formatLastUse({ isRunning, usedAtMs }: OtherCluster): string | undefined {
+  if (isRunning) return vscode.l10n.t('running');
+  if (usedAtMs === undefined) return undefined;
+  return vscode.l10n.t('last used {0}', vsCodeDialogs.l10n.dateTime(usedAtMs));
 }
 
 function formatClusterSize({ sizeBytes }: OtherCluster): string {

@@ -78,7 +78,7 @@ export class ClusterLifecycle {
   /** Reads the saved data, and resumes the previous window's cluster. Call this before any command. */
   open(): Promise<void> {
     return this.#enqueue(async (signal) => {
-      await this.#refreshSavedData();
+      await this.refreshSavedData();
       const previous = await this.#tracker.findPrevious();
       if (previous !== undefined) await this.#runCommand('start', { previous }, signal);
     });
@@ -97,6 +97,12 @@ export class ClusterLifecycle {
     return this.#enqueue((signal) => this.#runCommand(command, options, signal));
   }
 
+  /** Another window can change or delete the data while this one does not run the cluster. */
+  async refreshSavedData(): Promise<void> {
+    this.#savedData = await readSavedData(this.#paths);
+    this.#host.onDidChangeSavedData();
+  }
+
   #enqueue(action: (signal: AbortSignal) => Promise<void>): Promise<void> {
     const { signal } = this.#commands;
     return this.#queue.run(() => action(signal));
@@ -106,13 +112,12 @@ export class ClusterLifecycle {
     const place = this.#selectPlace(command, options);
     const launch = { ...options, place, signal, isRestart: this.#embedded.state.kind === 'running' };
     const steps = lifecycleTable[command][this.state];
-    // Another window may have changed the data while this one was attached to its cluster.
-    if (steps.length === 0) await this.#refreshSavedData();
+    if (!launch.isRestart) await this.refreshSavedData();
     const restartsWithData = command === 'restart' && this.state === 'onDisk' && place === 'disk';
     if (restartsWithData && !(await this.#confirmBrokerCount(launch))) return;
     for (const step of steps) {
       if (signal.aborted) return;
-      await this.#runStep(step, launch).finally(() => this.#refreshSavedData());
+      await this.#runStep(step, launch).finally(() => this.refreshSavedData());
     }
   }
 
@@ -133,11 +138,6 @@ export class ClusterLifecycle {
     if (configuredCount === undefined || configuredCount === runningCount) return true;
     launch.brokerChoice = await this.#host.chooseBrokerCount(runningCount, configuredCount);
     return launch.brokerChoice !== undefined;
-  }
-
-  async #refreshSavedData(): Promise<void> {
-    this.#savedData = await readSavedData(this.#paths);
-    this.#host.onDidChangeSavedData();
   }
 
   async #runStep(step: LifecycleStep, launch: Launch): Promise<void> {
@@ -237,7 +237,7 @@ export class ClusterLifecycle {
     if (choice === 'keep') return await this.#start({ place, brokerCount: storedCount }, launch);
     launch.signal.throwIfAborted();
     await deleteSavedData(this.#paths);
-    await this.#refreshSavedData();
+    await this.refreshSavedData();
     await this.#start({ place }, launch);
   }
 }

@@ -48,7 +48,8 @@ export async function copyWindowFiles(source: WindowFiles, target: WindowFiles):
   if (copies.length === 0) return 'done';
   if (isOccupied) return 'occupied';
   await makeDirectory(target.directory);
-  requireRoom(target.directory, await measureDirectories(copies.map(({ from }) => from)));
+  const { sizeBytes } = await measureDirectories(copies.map(({ from }) => from));
+  requireRoom(target.directory, sizeBytes);
   try {
     for (const { from, to } of copies) {
       const isConsistent = await copyUnlocked(from, toStagingPath(to));

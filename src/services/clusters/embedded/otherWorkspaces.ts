@@ -22,12 +22,17 @@ type StorageFolders = Pick<WindowContext, 'workspaceDirectory' | 'globalDirector
 export interface OtherCluster {
   /** The extension's storage folder. */
   readonly directory: string;
-  /** The paths of the workspace's folders, or else its name. Undefined for the windows without a folder. */
+  /**
+   * The paths of the workspace's folders, or else its name. Empty if both are unknown, and undefined for the
+   * windows without a folder.
+   */
   readonly folders: readonly string[] | undefined;
   /** True if none of the folders exists. They can also be on a drive that is not connected. */
   readonly isFolderMissing: boolean;
   /** Includes the snapshots. Undefined if a directory is unreadable. */
   readonly sizeBytes: number | undefined;
+  /** The time of the latest change of a file. Each start and stop changes one. */
+  readonly usedAtMs: number | undefined;
   readonly isRunning: boolean;
 }
 
@@ -55,13 +60,14 @@ export async function listOtherClusters(storage: StorageFolders): Promise<readon
       const data = await listData(directory).catch(() => []);
       if (data.length === 0) return [];
       const folders = directory === globalDirectory ? undefined : await readFolders(directory);
-      const isFolderMissing = folders?.every((folder) => isAbsolute(folder) && !existsSync(folder)) === true;
-      const sizeBytes = await measureDirectories(data).catch(() => undefined);
+      const isFolderMissing = folders !== undefined && folders.length > 0 && folders.every(isMissing);
+      const usage = await measureDirectories(data).catch(() => undefined);
+      const usedAtMs = usage?.changedAtMs || undefined;
       const isRunning = await findLockHolder(data).then(
         (holder) => holder !== undefined,
         () => true,
       );
-      return [{ directory, folders, isFolderMissing, sizeBytes, isRunning }];
+      return [{ directory, folders, isFolderMissing, sizeBytes: usage?.sizeBytes, usedAtMs, isRunning }];
     },
   );
   return clusters.flat().sort((a, b) => (b.sizeBytes ?? 0) - (a.sizeBytes ?? 0));
@@ -108,7 +114,11 @@ async function readFolders(directory: string): Promise<readonly string[]> {
   const uri = folder ?? workspace;
   if (typeof uri === 'string') return [toPath(uri)];
   const { name } = await readObject(join(directory, '..', 'meta.json'));
-  return [typeof name === 'string' ? name : directory];
+  return typeof name === 'string' ? [name] : [];
+}
+
+function isMissing(folder: string): boolean {
+  return isAbsolute(folder) && !existsSync(folder);
 }
 
 async function readObject(path: string): Promise<Readonly<Record<string, unknown>>> {

@@ -61,17 +61,30 @@ export async function deleteDirectory(directory: string): Promise<void> {
   await rm(deleted, recursively);
 }
 
-/** Returns the size of all files. It skips those that a running cluster removes meanwhile. */
-export async function measureDirectories(directories: readonly string[]): Promise<number> {
+export interface DiskUsage {
+  readonly sizeBytes: number;
+  /** The time of the latest change of a file. It is 0 if there is no file. */
+  readonly changedAtMs: number;
+}
+
+/** Measures all files. It skips those that a running cluster removes meanwhile. */
+export async function measureDirectories(directories: readonly string[]): Promise<DiskUsage> {
   let sizeBytes = 0;
+  let changedAtMs = 0;
   for (const directory of directories) {
     for (const entry of (await readFolder(directory).catch(ignoreMissing)) ?? []) {
       const path = join(directory, entry.name);
-      if (entry.isDirectory()) sizeBytes += await measureDirectories([path]);
-      else sizeBytes += (await stat(path).catch(ignoreMissing))?.size ?? 0;
+      const usage = entry.isDirectory() ? await measureDirectories([path]) : await measureFile(path);
+      sizeBytes += usage.sizeBytes;
+      changedAtMs = Math.max(changedAtMs, usage.changedAtMs);
     }
   }
-  return sizeBytes;
+  return { sizeBytes, changedAtMs };
+}
+
+async function measureFile(path: string): Promise<DiskUsage> {
+  const stats = await stat(path).catch(ignoreMissing);
+  return { sizeBytes: stats?.size ?? 0, changedAtMs: stats?.mtimeMs ?? 0 };
 }
 
 function ignoreMissing(error: unknown): undefined {

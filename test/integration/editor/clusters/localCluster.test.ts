@@ -1,6 +1,6 @@
 /** Tests overlapping commands and the cluster file of a window, with real brokers and a fake VS Code. */
 import assert from 'node:assert/strict';
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findFreePortRange } from '../../../../scripts/codeServer.ts';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
@@ -19,6 +19,7 @@ import {
   resetUser,
   stub,
   user,
+  window,
   withStubs,
   workspace,
 } from '../../../unit/editor/fakeVscode.ts';
@@ -127,6 +128,32 @@ describe('LocalCluster', () => {
     await eventually('the stop', () => payroll.status.kind === 'gone' || undefined, 60_000);
     await payroll.start();
     assert.deepEqual(await client.read('salaries'), ['0:own']);
+  });
+
+  it('reports no restore after another window has deleted the data', async () => {
+    const local = openWindow();
+    await local.start();
+    await local.stop();
+    rmSync(local.storagePaths.dataDirectory, { recursive: true });
+    await local.start();
+    assert.deepEqual([local.status.kind, user.messages], ['running', []]);
+    await local.stop();
+    await local.start();
+    assert.deepEqual(user.messages, ['status: Kafka cluster restored']);
+  });
+
+  it('notices the deletion of its data when the window gets the focus', async () => {
+    const stateChanged = new EventEmitter<{ focused: boolean }>();
+    Object.assign(window, { onDidChangeWindowState: stateChanged.event });
+    clean.defer(async () => Reflect.deleteProperty(window, 'onDidChangeWindowState'));
+    const local = openWindow();
+    await local.start();
+    await local.stop();
+    const hasSavedData = (): boolean => 'savedData' in local.status && local.status.savedData !== undefined;
+    assert.ok(hasSavedData());
+    rmSync(local.storagePaths.dataDirectory, { recursive: true });
+    stateChanged.fire({ focused: true });
+    await eventually('the status without data', () => !hasSavedData() || undefined);
   });
 
   it('has a pending change after a schema changes outside the editor', async () => {

@@ -1,6 +1,6 @@
 /** Tests the list and the deletion of other workspaces' clusters, in a copy of VS Code's storage layout. */
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
@@ -48,6 +48,22 @@ describe('the clusters of other workspaces', () => {
     assert.deepEqual(await describe(undefined), [large, [storageOf('own'), 3], small]);
   });
 
+  it('takes the last use from the newest file of the cluster', async () => {
+    for (const [name, day] of [
+      ['cluster/.summary.json', 2],
+      ['cluster/node-1/orders-0/a.log', 5],
+      ['snapshots/a.bin', 3],
+      ['folders.json', 9],
+    ] as const) {
+      write(storageOf('shop'), name);
+      const date = new Date(Date.UTC(2026, 0, day));
+      utimesSync(join(storageOf('shop'), name), date, date);
+    }
+    mkdirSync(join(storageOf('unused'), 'cluster'), { recursive: true });
+    const times = (await list('own')).map(({ usedAtMs }) => usedAtMs);
+    assert.deepEqual(times.toSorted(), [Date.UTC(2026, 0, 5), undefined]);
+  });
+
   it('lists nothing before the first workspace', async () => {
     assert.deepEqual(await list(undefined), []);
   });
@@ -75,7 +91,7 @@ describe('the clusters of other workspaces', () => {
         [[moved], true],
         [['remote shop'], false],
         [['vscode-vfs://github/shop'], false],
-        [[storageOf('e')], false],
+        [[], false],
       ],
     );
   });
