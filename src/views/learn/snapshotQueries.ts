@@ -83,14 +83,17 @@ export function toLessonMember({ clientId, assignment }: GroupMember): LessonMem
   return { name: clientId, partitions: topicAssignment?.partitions ?? [] };
 }
 
-/** Returns the latest snapshot that is at least `ageMs` old, if the condition has held since then. */
+/**
+ * Returns the latest snapshot that precedes the current reading by at least `ageMs`, if the condition has held
+ * since then. While a poll is slow, the snapshots repeat an old reading, which is no evidence.
+ */
 export function findSteadyStart(
   { snapshots, now }: StepHistory,
   ageMs: number,
   condition: (snapshot: LessonSnapshot) => boolean,
 ): LessonSnapshot | undefined {
   const steady = snapshots.slice(snapshots.findLastIndex((snapshot) => !condition(snapshot)) + 1);
-  return steady.findLast(({ at }) => now.at - at >= ageMs);
+  return steady.findLast(({ at }) => now.reading.at - at >= ageMs);
 }
 
 /** Returns the time between two readings. A snapshot can repeat the reading of the previous one. */

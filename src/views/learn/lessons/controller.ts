@@ -112,7 +112,7 @@ function startAgain(l10n: Localizer): LessonStep {
       if (controllerId < 0 || now.reading.withoutMajority)
         return { kind: 'waiting', missing: l10n.t('No controller is elected yet.') };
       if (!findSteadyStart(history, noElectionMs, isUnchanged)) return { kind: 'waiting' };
-      // While a poll is slow, the snapshots repeat its previous result. The events are always current.
+      // An election can be newer than the latest reading.
       const election = eventsSince(history, 'controller', 0).at(-1);
       if (election !== undefined && election.nodeId !== controllerId) return { kind: 'waiting' };
       const text = l10n.t(

@@ -115,6 +115,13 @@ describe('lesson checks', () => {
     );
   });
 
+  it('does not count the time in which the snapshots repeat one reading', () => {
+    const { snapshots, ...history } = createHistory([{ controller: 1 }, { seconds: 7, controller: 1 }]);
+    const now = { ...history.now, reading: history.start.reading };
+    const repeated = { ...history, now, snapshots: [...snapshots.slice(0, -1), now] };
+    assert.match(runCheck(controllerLesson(englishLocalizer), 3, repeated), /^waiting/);
+  });
+
   it('does not name a controller that a later election has replaced, while the metadata is outdated', () => {
     const history = createHistory([{ controller: 1 }, { seconds: 7, controller: 1 }]);
     const checkAfterElection = (nodeId: number) => {
