@@ -8,6 +8,18 @@ import type { SchemaIdentifier } from '../../formats/schema/wire.ts';
 /** Matches the URL of Apicurio's Confluent-compatible API. */
 export const apicurioPath = /\/apis\/ccompat\/v\d+\/?$/;
 
+/**
+ * Returns true if a subject's reported level may not be its own, because Apicurio reports an inherited level
+ * as NONE. Storing that level would turn the compatibility checks off, unless they are off by default.
+ */
+export function isAmbiguousLevel(
+  registryUrl: string,
+  level: string | undefined,
+  defaultLevel?: string,
+): boolean {
+  return level === 'NONE' && defaultLevel !== 'NONE' && apicurioPath.test(registryUrl);
+}
+
 export interface RegistryService {
   /** The URL without credentials, which is safe to show. */
   readonly url: string;

@@ -1,5 +1,5 @@
 /** Copies the subjects of a renamed topic. Messages to the new topic would otherwise have no schema. */
-import { apicurioPath, type RegistryAdmin } from '../../client/schemas/registryService.ts';
+import { isAmbiguousLevel, type RegistryAdmin } from '../../client/schemas/registryService.ts';
 
 export interface SubjectCopy {
   readonly from: string;
@@ -32,7 +32,5 @@ export async function executeSubjectCopy(registry: RegistryAdmin, { from, to }: 
   const level = await registry.level(from);
   const { kind, text, references, metadata, ruleSet } = latest;
   await registry.register(to, { kind, text, references, metadata, ruleSet });
-  // Apicurio reports an inherited level as NONE. A copy of it would turn the compatibility checks off.
-  if (level === 'NONE' && apicurioPath.test(registry.url)) return;
-  if (level !== undefined) await registry.setLevel(to, level);
+  if (level !== undefined && !isAmbiguousLevel(registry.url, level)) await registry.setLevel(to, level);
 }

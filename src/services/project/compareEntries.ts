@@ -3,7 +3,7 @@
  * be read is omitted, so that it never counts as missing.
  */
 import { mapConcurrently } from '../../base/async/mapConcurrently.ts';
-import { apicurioPath, type RegistryAdmin } from '../../client/schemas/registryService.ts';
+import { isAmbiguousLevel, type RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { type LinkedVersion, VersionRegistrar } from '../../client/schemas/versionRegistrar.ts';
 import { type Baseline, type ComparedEntry, type EntryPath, listFileEntries, toEntryId } from './baseline.ts';
 import type { ClusterFile } from './clusterFile.ts';
@@ -101,8 +101,7 @@ async function readLevel(
   { cluster, known }: Sides,
 ): Promise<void> {
   const level = await registry.level(subject);
-  // Apicurio reports an inherited level as NONE.
-  if (level === 'NONE' && defaultLevel !== 'NONE' && apicurioPath.test(registry.url)) return;
+  if (isAmbiguousLevel(registry.url, level, defaultLevel)) return;
   const id = toEntryId('level', subject);
   known.add(id);
   if (level !== undefined) cluster[id] = level;

@@ -2,7 +2,7 @@
 
 import { addTo } from '../../base/collections/multimap.ts';
 import { formatLimitedList } from '../../base/text/formatLimitedList.ts';
-import { apicurioPath, type RegistryAdmin } from '../../client/schemas/registryService.ts';
+import { isAmbiguousLevel, type RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { inheritContext } from '../../client/schemas/subjectContext.ts';
 import { hasContent } from '../../client/schemas/versionMetadata.ts';
 import type { LinkedVersion } from '../../client/schemas/versionRegistrar.ts';
@@ -117,8 +117,9 @@ function listLevels(
 ): ReadonlyMap<string, string | undefined> {
   const levels = new Map<string, string | undefined>();
   for (const [subject, { config }] of subjects) if (config !== undefined) levels.set(subject, config.level);
-  if (!apicurioPath.test(registryUrl) || defaultLevel === 'NONE') return levels;
-  const ambiguous = [...levels.keys()].filter((subject) => levels.get(subject) === 'NONE').sort();
+  const ambiguous = [...levels.keys()]
+    .filter((subject) => isAmbiguousLevel(registryUrl, levels.get(subject), defaultLevel))
+    .sort();
   for (const subject of ambiguous) levels.set(subject, undefined);
   if (ambiguous.length > 0)
     note((l10n) =>
