@@ -15,6 +15,11 @@ on:
 permissions:
   contents: read
 
+defaults:
+  run:
+    # This shell sets `pipefail`, so a failed test still fails a step that copies its output with `tee`.
+    shell: bash
+
 concurrency:
   # Only a pull request cancels its earlier run. Every other run has its own group.
   group: ${{ github.workflow }}-${{ github.event.pull_request.number || github.run_id }}
@@ -29,9 +34,6 @@ jobs:
     runs-on: ${{ matrix.os }}
     # On Linux, the job takes about 45 minutes on two slow cores. The other systems only build the packages.
     timeout-minutes: ${{ matrix.os == 'ubuntu-latest' && 90 || 15 }}
-    defaults:
-      run:
-        shell: bash
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -39,17 +41,19 @@ jobs:
           node-version: 26
           cache: npm
       - run: npm ci --no-audit --no-fund
+      - run: mkdir test-results
 
       - name: Run npm test
         if: runner.os == 'Linux'
-        run: npm test
+        run: npm test 2>&1 | tee test-results/quick.log
       - name: Run the slow tests
         if: runner.os == 'Linux'
         # The replay of earlier releases needs kcat, and user namespaces, which Ubuntu restricts.
+        # The layout tests need a Korean font.
         run: |
-          sudo apt-get update -qq && sudo apt-get install -y -qq kcat
+          sudo apt-get update -qq && sudo apt-get install -y -qq kcat fonts-nanum
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-          npm test -- slow
+          npm test -- slow 2>&1 | tee test-results/slow.log
 
       - name: Build both packages
         run: |
@@ -62,6 +66,12 @@ jobs:
             dist/vsix/*.vsix
             eddy-kafka-*.tgz
           if-no-files-found: error
+      - name: Upload the logs and screenshots
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: failure-test-${{ runner.os }}
+          path: test-results/
 
   # A separate job, so that its failure does not stop the packages.
   quick:
@@ -70,7 +80,7 @@ jobs:
       matrix:
         os: [windows-latest, macos-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 30
+    timeout-minutes: ${{ matrix.os == 'windows-latest' && 60 || 30 }}
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -78,13 +88,20 @@ jobs:
           node-version: 26
           cache: npm
       - run: npm ci --no-audit --no-fund
-      - run: npm test
+      - run: mkdir test-results
+      - run: npm test 2>&1 | tee test-results/quick.log
       - name: Test the command line and the npm package on macOS
         if: ${{ !cancelled() && runner.os == 'macOS' }}
-        run: npm test -- package
+        run: npm test -- package 2>&1 | tee test-results/package.log
       - name: Test the command line, the npm package and the extension on Windows
         if: ${{ !cancelled() && runner.os == 'Windows' }}
-        run: npm run test:wine
+        run: npm run test:wine 2>&1 | tee test-results/package.log
+      - name: Upload the logs and screenshots
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: failure-quick-${{ runner.os }}
+          path: test-results/
 
   release:
     if: inputs.release
@@ -121,7 +138,14 @@ jobs:
           curl -fsSL https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/3.10.3/apache-maven-3.10.3-bin.tar.gz | tar -xz -C /opt
           echo /opt/apache-maven-3.10.3/bin >>"$GITHUB_PATH"
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: bash .ci/run ${{ matrix.stage }}
+      - run: mkdir test-results
+      - run: bash .ci/run ${{ matrix.stage }} 2>&1 | tee test-results/stages.log
+      - name: Upload the logs and screenshots
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: failure-${{ matrix.stage }}
+          path: test-results/
 
   desktop:
     strategy:
@@ -137,9 +161,16 @@ jobs:
           node-version: 26
           cache: npm
       - run: npm ci --no-audit --no-fund
+      - run: mkdir test-results
       - name: Run the smoke test in desktop VS Code, on a virtual display
         if: runner.os == 'Linux'
-        run: xvfb-run --auto-servernum npm run test:desktop
+        run: xvfb-run --auto-servernum npm run test:desktop 2>&1 | tee test-results/desktop.log
       - name: Run the smoke test in desktop VS Code
         if: runner.os != 'Linux'
-        run: npm run test:desktop
+        run: npm run test:desktop 2>&1 | tee test-results/desktop.log
+      - name: Upload the logs and screenshots
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: failure-desktop-${{ runner.os }}
+          path: test-results/

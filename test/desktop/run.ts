@@ -5,12 +5,22 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { downloadAndUnzipVSCode } from '@vscode/test-electron';
 import { packagedVsix } from '../../scripts/package.ts';
 import { runQuietly } from '../../scripts/runQuietly.ts';
+import { screenshotDir } from '../e2e/workbench.ts';
 import { resolveElectron } from '../runner/resolveElectron.ts';
 import { buildTestExtension, prepareSmokeTest } from './prepareSmokeTest.ts';
 import type { RestartStep } from './restart.ts';
@@ -31,7 +41,11 @@ const cli = findCli();
 // The profile contains a socket, and macOS limits the path of a socket to 103 bytes.
 const root = mkdtempSync(join(tmpdir(), 'eddy-'));
 const userData = join(root, 'user-data');
-console.log(`If the test fails, the editor's logs remain in ${join(userData, 'logs')}`);
+const [logs, savedLogs] = [join(userData, 'logs'), join(screenshotDir, 'desktop-logs')];
+console.log(`If the test fails, the editor's logs are copied to ${savedLogs}`);
+process.on('exit', (code) => {
+  if (code !== 0 && existsSync(logs)) cpSync(logs, savedLogs, { recursive: true });
+});
 const { workspace, testPaths, environment, settings } = await prepareSmokeTest(root);
 mkdirSync(join(userData, 'User'), { recursive: true });
 writeFileSync(join(userData, 'User', 'settings.json'), JSON.stringify(settings));
