@@ -5,7 +5,9 @@
 
 import type { AutoTopicCreation } from './autoTopicCreation.ts';
 import type { ClusterObserver } from './clusterObserver.ts';
+import { toAssignorName } from './config/brokerConfigs/groups.ts';
 import type { BrokerConfigs } from './config/configs.ts';
+import { splitList } from './config/configValues.ts';
 import { resolveGroupConfig } from './config/resolveGroupConfig.ts';
 import type { MetadataImage, TopicImage } from './controller/metadataImage.ts';
 import { CoordinatorRuntime, type CoordinatorRuntimeHost } from './coordinatorRuntime.ts';
@@ -68,6 +70,10 @@ function createTopicDirectory({ image, messageReset }: GroupCoordinatorHost): To
   };
 }
 
+export function readConsumerAssignors(configs: BrokerConfigs): readonly string[] {
+  return splitList(configs.string('group.consumer.assignors')).map(toAssignorName);
+}
+
 function readGroupConfigs(configs: BrokerConfigs, image: MetadataImage): GroupConfigs {
   return {
     ...defaultGroupConfigs,
@@ -78,6 +84,7 @@ function readGroupConfigs(configs: BrokerConfigs, image: MetadataImage): GroupCo
     getGroupConfig: (groupId, name) => resolveGroupConfig({ configs, image }, groupId, name),
     consumerMaxSize: configs.number('group.consumer.max.size'),
     streamsMaxSize: configs.number('group.streams.max.size'),
+    consumerAssignors: readConsumerAssignors(configs),
     shareMaxSize: configs.number('group.share.max.size'),
     offsetMetadataMaxSize: configs.number('offset.metadata.max.bytes'),
     offsetsRetentionMs: configs.number('offsets.retention.minutes') * 60_000,

@@ -41,6 +41,7 @@ export const deletionRules: Readonly<Record<string, DeletionRule>> = {
   // Compaction skips the active segment, so an earlier roll exposes its messages.
   'segment.ms': limit('compact', 7 * dayMs, 'log.roll.ms', 'log.roll.hours'),
   'segment.bytes': limit('compact', 1024 ** 3, 'log.segment.bytes'),
+  'internal.segment.bytes': limit('compact', -1),
   'unclean.leader.election.enable': {
     brokerConfigs: ['unclean.leader.election.enable'],
     fallback: 'false',

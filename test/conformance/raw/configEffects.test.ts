@@ -4,12 +4,21 @@ import { listOffsetsApi } from '../../../src/formats/protocol/messages/listOffse
 import { encodeBatch } from '../../../src/formats/protocol/records.ts';
 import { isEddy } from '../cluster.ts';
 import { cleanUp, eventually } from '../support.ts';
-import { alterConfigs, brokerResource, type ConfigResource, remove, set, topicResource } from './configs.ts';
+import {
+  alterConfigs,
+  brokerResource,
+  type ConfigResource,
+  remove,
+  set,
+  topicResource,
+  waitForConfig,
+} from './configs.ts';
 import { connectRaw, type RawConnection } from './connection.ts';
 import { batchOf, connectLeader, createRawTopic, produce, type RawTopic } from './topics.ts';
 
 const earliest = -2;
-const [MESSAGE_TOO_LARGE, INVALID_TIMESTAMP, INVALID_RECORD] = [10, 32, 87];
+const topicSource = 1;
+const [MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE, INVALID_TIMESTAMP, INVALID_RECORD] = [10, 18, 32, 87];
 
 describe('dynamic config changes', () => {
   const clean = cleanUp();
@@ -55,6 +64,36 @@ describe('dynamic config changes', () => {
     );
   });
 
+  for (const [name, value] of [
+    ['segment.jitter.ms', '1'],
+    ['retention.ms', '30000'],
+    ['retention.bytes', '-2'],
+  ] as const) {
+    it(`keep old records until the next retention check after ${name} changes to ${value}`, async () => {
+      const records = [{ key: null, value: Buffer.from('a'), timestamp: Date.now() - 60_000 }];
+      // The periodic check can delete the record of one attempt, but not those of two.
+      const startOffsets: number[] = [];
+      for (let attempt = 0; attempt < 2; attempt++) {
+        const { topic, leader, resource } = await setUp({ 'retention.ms': '20000' });
+        await waitForProduceCode(leader, topic, encodeBatch({ records }), 0);
+        await alterConfigs(leader, resource, [[name, set, value]]);
+        await waitForConfig(leader, resource, name, value, topicSource);
+        startOffsets.push(await logStartOffset(leader, topic));
+      }
+      assert.ok(startOffsets.includes(0), `the logs start at ${startOffsets}`);
+    });
+  }
+
+  it('apply internal.segment.bytes instead of segment.bytes', async () => {
+    const { topic, leader, resource } = await setUp({ 'segment.bytes': '1048576' });
+    const large = batchOf(['x'.repeat(2_000)]);
+    await alterConfigs(leader, resource, [['internal.segment.bytes', set, '1024']]);
+    await waitForProduceCode(leader, topic, large, RECORD_LIST_TOO_LARGE);
+    assert.equal((await produce(leader, topic, batchOf(['a']))).errorCode, 0);
+    await alterConfigs(leader, resource, [['internal.segment.bytes', remove, null]]);
+    await waitForProduceCode(leader, topic, large, 0);
+  });
+
   it('apply a cluster-wide log.message.timestamp.after.max.ms', async () => {
     const { topic, leader } = await setUp();
     const all: ConfigResource = [brokerResource, ''];
@@ -68,8 +107,8 @@ describe('dynamic config changes', () => {
     await waitForProduceCode(leader, topic, ahead, INVALID_TIMESTAMP);
   });
 
-  async function setUp() {
-    const topic = await createRawTopic(clean);
+  async function setUp(configs: Readonly<Record<string, string>> = {}) {
+    const topic = await createRawTopic(clean, 1, configs);
     const resource: ConfigResource = [topicResource, topic.name];
     return { topic, resource, leader: await connectLeader(clean, topic) };
   }

@@ -6,6 +6,7 @@ import type { RawConnection } from './connection.ts';
 
 export const topicResource = 2;
 export const brokerResource = 4;
+export const groupResource = 32;
 export const [set, remove, append, subtract] = [0, 1, 2, 3] as const;
 
 export type ConfigResource = readonly [resourceType: number, resourceName: string];

@@ -1,6 +1,7 @@
 /** Share groups (KIP-932). Members acquire records for a limited time and acknowledge each one. */
 import assert from 'node:assert/strict';
 import { shareFetchApi } from '../../../src/formats/protocol/messages/shareFetch.ts';
+import { encodeBatch } from '../../../src/formats/protocol/records.ts';
 import { cleanUp, eventually } from '../support.ts';
 import { createShareGroup, ShareMember } from './shareMember.ts';
 import { batchOf, connectLeader, createRawTopic, produce } from './topics.ts';
@@ -25,6 +26,20 @@ describe('share groups', () => {
     const join = (version?: number) => ShareMember.join(clean, groupId, topic, version);
     return { topic, leader, groupId, join };
   }
+
+  it('start at the first record within a duration whose parts have signs', async () => {
+    const topic = await createRawTopic(clean);
+    const leader = await connectLeader(clean, topic);
+    for (const ageMinutes of [45, 15]) {
+      const records = [
+        { key: null, value: Buffer.from(`${ageMinutes}`), timestamp: Date.now() - ageMinutes * 60_000 },
+      ];
+      await produce(leader, topic, encodeBatch({ records }));
+    }
+    const groupId = await createShareGroup(leader, { 'share.auto.offset.reset': 'by_duration:+PT1H-30M' });
+    const member = await ShareMember.join(clean, groupId, topic);
+    assert.deepEqual((await member.fetch()).values, ['15']);
+  });
 
   for (const version of versionsOf(shareFetchApi)) {
     it(`redeliver released records (ShareFetch and ShareAcknowledge v${version})`, async () => {

@@ -186,7 +186,8 @@ function validateThreadCountChange(
   if (isThreadCount !== true) return undefined;
   const before = current.number(name);
   const prefix = `Dynamic thread count update validation failed for ${name}=${value}, value should`;
-  if (value < Math.floor(before / 2)) return `${prefix} be at least half the current value ${before}`;
+  if (value < Math.max(1, Math.floor(before / 2)))
+    return `${prefix} be at least half the current value ${before}`;
   if (value > before * 2) return `${prefix} not be greater than double the current value ${before}`;
   return undefined;
 }

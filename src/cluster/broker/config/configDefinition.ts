@@ -14,10 +14,12 @@ export interface ConfigDefinition {
   readonly documentation: string;
   /** True if Eddy implements the config. Other configs are stored and described, but have no effect. */
   readonly implemented?: boolean;
+  /** True if DescribeConfigs lists the config only where it is set. */
+  readonly isInternal?: boolean;
   /** For topic and group configs: the broker config that provides the default. */
   readonly brokerConfig?: string;
   /** For group configs: the broker configs that define the allowed range. */
-  readonly limitedBy?: { readonly min?: string; readonly max: string };
+  readonly limitedBy?: { readonly min?: string; readonly max?: string };
   /** For broker configs: the scope in which it can be changed at runtime (KIP-226). Read-only if omitted. */
   readonly dynamic?: 'per-broker' | 'cluster-wide';
   /**
@@ -31,6 +33,7 @@ export interface ConfigDefinition {
   readonly max?: number;
   /**
    * An additional check after type and range. Returns the error message, or undefined if the value is valid.
+   * For a LIST, it replaces the check for empty items.
    */
   validate?(value: string): string | undefined;
 }

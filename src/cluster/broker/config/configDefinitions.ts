@@ -4,6 +4,7 @@
  * `topicConfigDefinitions.ts`.
  */
 import { groups } from './brokerConfigs/groups.ts';
+import { internal } from './brokerConfigs/internal.ts';
 import { logs } from './brokerConfigs/logs.ts';
 import { network } from './brokerConfigs/network.ts';
 import { node } from './brokerConfigs/node.ts';
@@ -40,6 +41,7 @@ const millisecondConfigOverrides = new Map<string, Partial<ConfigDefinition>>([
 /** All broker configs. This includes the defaults for topic configs, which can be changed at runtime. */
 export const brokerConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
   ...groups,
+  ...internal,
   ...sasl,
   ...logs,
   ...network,

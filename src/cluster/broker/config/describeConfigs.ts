@@ -54,7 +54,10 @@ export function describeResourceConfigs(
   configs: BrokerConfigs,
   overrides: ReadonlyMap<string, string>,
 ): DescribedConfig[] {
-  return [...definitions.values()].map((definition) => {
+  const listed = [...definitions.values()].filter(
+    ({ name, isInternal }) => !isInternal || overrides.has(name),
+  );
+  return listed.map((definition) => {
     const { name, brokerConfig } = definition;
     const value = configs.resolve(definition, overrides);
     const inherited =
@@ -79,9 +82,10 @@ function defaultSynonyms({ name, default: value }: ConfigDefinition, source: num
 /** Describes the effective configs of a broker, including unknown configs that have been set. */
 export function describeBrokerConfigs(configs: BrokerConfigs, custom: Iterable<string>): DescribedConfig[] {
   return [
-    ...[...brokerConfigs.values()].map((definition) =>
-      describeBrokerConfig(definition, visibleSynonyms(configs, definition.name)),
-    ),
+    ...[...brokerConfigs.values()].flatMap((definition) => {
+      const described = describeBrokerConfig(definition, visibleSynonyms(configs, definition.name));
+      return definition.isInternal && described.source === configSource.default ? [] : described;
+    }),
     ...[...new Set(custom)]
       .filter((name) => !brokerConfigs.has(name))
       .map((name) => describeUnknown(name, [...configs.synonymsOf(name)])),
@@ -100,8 +104,9 @@ export function describeDefaultBrokerConfigs(values: ReadonlyMap<string, string>
 }
 
 function describeBrokerConfig(definition: ConfigDefinition, synonyms: readonly Synonym[]): DescribedConfig {
-  const [first] = synonyms;
-  const value = first === undefined ? null : canonicalValue(definition, first.value);
+  let value = synonyms[0]?.value ?? null;
+  // Kafka shows an internal config as it was set.
+  if (value !== null && !definition.isInternal) value = canonicalValue(definition, value);
   return toDescribedConfig(definition, value, definition.dynamic === undefined, synonyms);
 }
 

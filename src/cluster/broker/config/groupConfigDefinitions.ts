@@ -3,10 +3,12 @@
 import { parseClientPattern } from './clientPattern.ts';
 import { type ConfigDefinition, config, indexByName } from './configDefinition.ts';
 import { brokerConfigs } from './configDefinitions.ts';
+import { parseOffsetResetDuration } from './offsetResetDuration.ts';
 
 /** All group configs of Kafka 4.4. */
 export const groupConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
   withBrokerLimits('consumer.assignment.interval.ms', 0),
+  fromBrokerConfig('consumer.assignor.offload.enable'),
   withBrokerLimits('consumer.heartbeat.interval.ms', 1),
   withBrokerLimits('consumer.session.timeout.ms', 1),
   config(
@@ -24,6 +26,7 @@ export const groupConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
     { implemented: true },
   ),
   withBrokerLimits('share.assignment.interval.ms', 0),
+  fromBrokerConfig('share.assignor.offload.enable'),
   config(
     'share.auto.offset.reset',
     'STRING',
@@ -32,7 +35,7 @@ export const groupConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
     {
       implemented: true,
       validate: (value) =>
-        /^(earliest|latest|by_duration:P.+)$/i.test(value)
+        value === 'earliest' || value === 'latest' || parseOffsetResetDuration(value) !== undefined
           ? undefined
           : "The value must be either 'earliest', 'latest' or of the format 'by_duration:<PnDTnHnMn.nS>'.",
     },
@@ -56,6 +59,7 @@ export const groupConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
     { implemented: true },
   ),
   withBrokerLimits('share.session.timeout.ms', 1),
+  { ...fromBrokerConfig('streams.acceptable.recovery.lag'), min: 0 },
   withBrokerLimits('streams.assignment.interval.ms', 0),
   {
     ...fromBrokerConfig('streams.assignor.name', 'group.streams.assignors'),
@@ -63,6 +67,7 @@ export const groupConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
     documentation: 'Assignor of tasks in the streams group.',
     values: ['sticky'],
   },
+  fromBrokerConfig('streams.assignor.offload.enable'),
   withBrokerLimits('streams.heartbeat.interval.ms', 1),
   { ...fromBrokerConfig('streams.initial.rebalance.delay.ms'), min: 0 },
   {
@@ -70,8 +75,18 @@ export const groupConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
     min: 0,
     limitedBy: { max: 'group.streams.max.standby.replicas' },
   },
+  {
+    ...fromBrokerConfig('streams.num.warmup.replicas'),
+    min: 0,
+    limitedBy: { max: 'group.streams.max.warmup.replicas' },
+  },
   fromBrokerConfig('streams.rack.aware.assignment.tags'),
   withBrokerLimits('streams.session.timeout.ms', 1),
+  {
+    ...fromBrokerConfig('streams.task.offset.interval.ms'),
+    min: 1,
+    limitedBy: { min: 'group.streams.min.task.offset.interval.ms' },
+  },
 ]);
 
 /** All configs of a client metrics subscription (KIP-714). */
@@ -92,8 +107,14 @@ export const clientMetricsConfigs: ReadonlyMap<string, ConfigDefinition> = index
 function fromBrokerConfig(name: string, brokerConfig = `group.${name}`): ConfigDefinition {
   const brokerDefinition = brokerConfigs.get(brokerConfig);
   if (brokerDefinition === undefined) throw new RangeError(`Unknown broker config ${brokerConfig}`);
-  const { type, default: defaultValue, documentation, implemented = false } = brokerDefinition;
-  return { name, type, default: defaultValue, documentation, implemented, brokerConfig };
+  const {
+    type,
+    default: defaultValue,
+    documentation,
+    implemented = false,
+    isInternal = false,
+  } = brokerDefinition;
+  return { name, type, default: defaultValue, documentation, implemented, isInternal, brokerConfig };
 }
 
 /**

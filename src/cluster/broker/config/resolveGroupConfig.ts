@@ -34,6 +34,6 @@ export function groupConfigLimits(
   const { min: minConfig, max: maxConfig } = limitedBy;
   return {
     min: minConfig === undefined ? Number.NEGATIVE_INFINITY : configs.number(minConfig),
-    max: configs.number(maxConfig),
+    max: maxConfig === undefined ? Number.POSITIVE_INFINITY : configs.number(maxConfig),
   };
 }

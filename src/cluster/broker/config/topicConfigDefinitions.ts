@@ -111,6 +111,14 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
     documentation: 'Number of bytes between entries of the offset index.',
   },
   {
+    name: 'internal.segment.bytes',
+    implemented: true,
+    isInternal: true,
+    type: 'INT',
+    default: null,
+    documentation: 'Replaces segment.bytes in tests, and can be below 1 MiB.',
+  },
+  {
     name: 'leader.replication.throttled.replicas',
     type: 'LIST',
     default: '',
@@ -149,7 +157,8 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
     default: '2147483639',
     brokerConfig: 'max.decompressed.message.bytes',
     min: 1,
-    documentation: 'Maximum size of a message batch after decompression, in bytes.',
+    max: 2147483639,
+    documentation: 'Maximum size of a compressed message after decompression, in bytes.',
   },
   {
     name: 'max.message.bytes',
@@ -263,7 +272,6 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
     type: 'LONG',
     default: '-1',
     brokerConfig: 'log.retention.bytes',
-    min: -1,
     documentation: 'Maximum size of a partition before its oldest segments are deleted. -1: no limit.',
   },
   {
@@ -323,8 +331,9 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
 ]);
 
 function throttledReplicasValidator(name: string): (value: string) => string | undefined {
+  // Kafka ignores empty items.
   return (value) =>
-    /^(\*|(\d+:\d+(,\d+:\d+)*)?)$/.test(value)
+    /^(\*|(\d+:\d+(,\d+:\d+)*)?)$/.test(value.split(',').filter(Boolean).join(','))
       ? undefined
       : `${name} must be the literal '*' or a list of replicas in the following format: ` +
         '[partitionId]:[brokerId],[partitionId]:[brokerId],...';

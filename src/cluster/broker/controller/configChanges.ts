@@ -8,6 +8,7 @@ import type { alterConfigsApi } from '../../../formats/protocol/messages/alterCo
 import type { incrementalAlterConfigsApi } from '../../../formats/protocol/messages/incrementalAlterConfigs.ts';
 import type { Decoded, Encodable } from '../../../formats/protocol/schema.ts';
 import { brokerConfigs } from '../config/configDefinitions.ts';
+import type { BrokerConfigs } from '../config/configs.ts';
 import { validateConfigValue } from '../config/configValues.ts';
 import { topicConfigs } from '../config/topicConfigDefinitions.ts';
 import { ApiError } from './apiError.ts';
@@ -68,10 +69,11 @@ export function alterConfigs(
 }
 
 /**
+ * @param defaults provides the values that the topic does not override
  * @param configs all config overrides of the topic
  * @throws ApiError if a config is unknown, invalid or in conflict with another
  */
-export function checkTopicConfigs(configs: ReadonlyMap<string, string>): void {
+export function checkTopicConfigs(defaults: BrokerConfigs, configs: ReadonlyMap<string, string>): void {
   const reject = (reason: string): never => {
     throw new ApiError(errorCodes.INVALID_CONFIG, reason);
   };
@@ -82,7 +84,7 @@ export function checkTopicConfigs(configs: ReadonlyMap<string, string>): void {
     const reason = definition === undefined ? undefined : validateConfigValue(definition, value);
     if (reason !== undefined) reject(reason);
   }
-  const lag = (name: string): number => Number(configs.get(name) ?? topicConfigs.get(name)?.default);
+  const lag = (name: string): bigint => BigInt(defaults.topicString(configs, name));
   const [minLagMs, maxLagMs] = [lag('min.compaction.lag.ms'), lag('max.compaction.lag.ms')];
   if (minLagMs > maxLagMs) {
     reject(
@@ -128,7 +130,7 @@ function buildConfigRecords(state: ControllerState, resource: Resource, after: N
   }
   if (resourceType === topicResource) {
     checkTopicName(resourceName);
-    checkTopicConfigs(merged);
+    checkTopicConfigs(state.configs, merged);
     if (!state.image.topicsByName.has(resourceName)) {
       const message = `The topic '${resourceName}' does not exist.`;
       throw new ApiError(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message);

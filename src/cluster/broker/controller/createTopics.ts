@@ -55,7 +55,7 @@ function createTopic(
   describeConfigs: (overrides: ReadonlyMap<string, string>) => TopicResult['configs'],
 ): ControllerResult<TopicResult> {
   checkName(state, topic.name, createdNames);
-  checkConfigs(topic);
+  checkConfigs(state, topic);
   const assignments =
     topic.assignments.length > 0 ? manualPlacement(state, topic) : automaticPlacement(state, topic);
   // As in Kafka, check the policy last, so that other validation errors take precedence.
@@ -94,7 +94,8 @@ function createConfigDescriber(
   const describe = (overrides: ReadonlyMap<string, string>): TopicResult['configs'] =>
     describeTopicConfigs(state.configs, overrides).map((config) => ({
       name: config.name,
-      value: config.value,
+      // Unlike DescribeConfigs, this response has the values as they were sent.
+      value: overrides.get(config.name) ?? config.value,
       readOnly: false,
       configSource: config.source,
       isSensitive: false,
@@ -121,13 +122,13 @@ function checkName(state: ControllerState, name: string, createdNames: ReadonlyM
   }
 }
 
-function checkConfigs({ configs }: CreatableTopic): void {
+function checkConfigs(state: ControllerState, { configs }: CreatableTopic): void {
   const withoutValue = configs.filter(({ value }) => value === null).map(({ name }) => name);
   if (withoutValue.length > 0) {
     const reason = `Null value not supported for topic configs: ${withoutValue.join(',')}`;
     throw new ApiError(errorCodes.INVALID_CONFIG, reason);
   }
-  checkTopicConfigs(new Map(configs.map(({ name, value }) => [name, value ?? ''])));
+  checkTopicConfigs(state.configs, new Map(configs.map(({ name, value }) => [name, value ?? ''])));
 }
 
 /**

@@ -25,6 +25,12 @@ export function checkGroupConfigs(
   const reject = (message: string): never => {
     throw new ApiError(errorCodes.INVALID_CONFIG, message);
   };
+  // Kafka removes the duplicates of all other lists.
+  const tags = (overrides.get('streams.rack.aware.assignment.tags') ?? '')
+    .split(',')
+    .map((tag) => tag.trim());
+  if (new Set(tags).size < tags.length)
+    reject('streams.rack.aware.assignment.tags must not contain duplicate tag keys.');
   for (const [name, value] of overrides) {
     const definition = groupConfigs.get(name) ?? reject(`Unknown group config name: ${name}`);
     const reason =
@@ -53,9 +59,9 @@ function validateBrokerLimits(
   if (limits === undefined) return undefined;
   const { min, max } = limits;
   if (Number(value) >= min && Number(value) <= max) return undefined;
-  return Number.isFinite(min)
-    ? `${definition.name} must be in the range ${min} to ${max} inclusive.`
-    : `${definition.name} must be less than or equal to ${max}`;
+  if (!Number.isFinite(min)) return `${definition.name} must be less than or equal to ${max}`;
+  if (!Number.isFinite(max)) return `${definition.name} must be greater than or equal to ${min}`;
+  return `${definition.name} must be in the range ${min} to ${max} inclusive.`;
 }
 
 /**

@@ -22,6 +22,8 @@ export interface GroupConfigs {
   /** `group.consumer.max.size` and `group.streams.max.size`. */
   readonly consumerMaxSize: number;
   readonly streamsMaxSize: number;
+  /** `group.consumer.assignors`, by the names that clients request. The first one is the default. */
+  readonly consumerAssignors: readonly string[];
   /** `group.share.max.size`. */
   readonly shareMaxSize: number;
   /**
@@ -43,6 +45,7 @@ export const defaultGroupConfigs: GroupConfigs = {
   maxSize: 2 ** 31 - 1,
   consumerMaxSize: 2 ** 31 - 1,
   streamsMaxSize: 2 ** 31 - 1,
+  consumerAssignors: ['uniform', 'range'],
   shareMaxSize: 200,
   offsetMetadataMaxSize: 4_096,
   offsetsRetentionMs: 10_080 * 60_000,

@@ -1,9 +1,9 @@
 /** DeleteTopics: handled by the active controller. v6 also accepts topic IDs (KIP-516). */
 import { zeroUuid } from '../../../formats/protocol/bytes.ts';
-import { errorByCode } from '../../../formats/protocol/errors.ts';
+import { errorByCode, errorCodes } from '../../../formats/protocol/errors.ts';
 import { deleteTopicsApi } from '../../../formats/protocol/messages/deleteTopics.ts';
 import type { Decoded } from '../../../formats/protocol/schema.ts';
-import { deleteTopics as decide } from '../controller/topicChanges.ts';
+import { deleteTopics as removeTopics } from '../controller/topicChanges.ts';
 import { aclOn, clusterAcl, type RequiredAcl } from '../security/requiredAcls.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
@@ -24,15 +24,21 @@ export const deleteTopics = controllerHandler({
   },
   forClients: true,
   strictQuotaVersion: 5,
-  decide,
-  failed(request, errorCode) {
-    const errorMessage = errorByCode(errorCode).message;
-    return { responses: requestedTopics(request).map((topic) => ({ ...topic, errorCode, errorMessage })) };
+  decide(state, request, quota, apiVersion) {
+    if (state.configs.boolean('delete.topic.enable')) return removeTopics(state, request, quota);
+    const errorCode = apiVersion < 3 ? errorCodes.INVALID_REQUEST : errorCodes.TOPIC_DELETION_DISABLED;
+    return { records: [], response: failed(request, errorCode) };
   },
+  failed,
   failedWithoutController: (request, errorCode) => ({
     responses: requestedTopics(request).map((topic) => ({ ...topic, errorCode })),
   }),
 });
+
+function failed(request: Decoded<typeof deleteTopicsApi.request>, errorCode: number) {
+  const errorMessage = errorByCode(errorCode).message;
+  return { responses: requestedTopics(request).map((topic) => ({ ...topic, errorCode, errorMessage })) };
+}
 
 function requiredAclToDelete(name: string): RequiredAcl {
   return [...aclOn('topic', 'delete', name), ...clusterAcl('delete')];

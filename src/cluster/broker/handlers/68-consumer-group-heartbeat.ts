@@ -4,6 +4,7 @@
  */
 import { consumerGroupHeartbeatApi } from '../../../formats/protocol/messages/consumerGroupHeartbeat.ts';
 import { consumerHeartbeatError, validateConsumerHeartbeat } from '../group/consumer/heartbeat.ts';
+import { readConsumerAssignors } from '../groupCoordinator.ts';
 import { aclOn } from '../security/requiredAcls.ts';
 import { groupHandler } from './groupHandler.ts';
 import { handleMemberHeartbeat } from './memberHeartbeat.ts';
@@ -16,7 +17,8 @@ export const consumerGroupHeartbeat = groupHandler({
       ...(subscribedTopicNames ?? []).map((name) => aclOn('topic', 'describe', name)),
     ],
   },
-  validate: (request, { apiVersion }) => validateConsumerHeartbeat(request, apiVersion),
+  validate: (request, { apiVersion }, { configs }) =>
+    validateConsumerHeartbeat(request, apiVersion, readConsumerAssignors(configs)),
   handle: (shard, request, context, respond) =>
     handleMemberHeartbeat(shard.fastRejoin, request, context, respond, (done) =>
       shard.consumerHeartbeat(request, context, done),

@@ -22,6 +22,7 @@ interface ControllerOperation<A extends Api> extends Pick<HandlerDefinition<A>, 
     state: ControllerState,
     request: Decoded<A['request']>,
     quota: MutationQuota,
+    apiVersion: number,
   ): ControllerResult<Encodable<A['response']>>;
   /** The first version whose clients understand THROTTLING_QUOTA_EXCEEDED (KIP-599). */
   readonly strictQuotaVersion?: number;
@@ -50,7 +51,7 @@ export function controllerHandler<A extends Api>(definition: ControllerApi<A>): 
         const isStrict = context.apiVersion >= strictQuotaVersion;
         const quota = broker.mutationQuotas.forRequest(context, isStrict, broker.timers.now);
         broker.controller.apply(
-          (state) => decide(state, request, quota),
+          (state) => decide(state, request, quota, context.apiVersion),
           (response) => {
             const lostLeadership = response === undefined && context.origin === 'client';
             respond(lostLeadership ? fail(errorCodes.NOT_CONTROLLER) : response);

@@ -16,7 +16,11 @@ interface GroupHandlerDefinition<A extends Api> extends Pick<HandlerDefinition<A
    * Returns an error response if the request is invalid. As in Kafka, this error takes precedence over
    * coordinator errors. By default, only an empty group ID is rejected.
    */
-  validate?(request: Decoded<A['request']>, context: RequestContext): Encodable<A['response']> | undefined;
+  validate?(
+    request: Decoded<A['request']>,
+    context: RequestContext,
+    broker: Broker,
+  ): Encodable<A['response']> | undefined;
   /** @param shard the coordinator shard that owns the group */
   handle(
     shard: GroupCoordinatorShard,
@@ -51,7 +55,7 @@ export function groupHandler<A extends Api>({
     acls,
     handle(broker, request, context, respond) {
       const { groupId } = request as { readonly groupId: string };
-      const errorResponse = validate?.(request, context);
+      const errorResponse = validate?.(request, context, broker);
       const { shard, error } = findGroupShard(broker, groupId);
       if (errorResponse !== undefined) respond(errorResponse);
       else if (shard === undefined) respond(failed(request, error, context.apiVersion));

@@ -15,7 +15,7 @@ export interface LogConfig {
   readonly segmentJitterMs: number;
   /** `retention.ms`, -1 for no limit. */
   readonly retentionMs: number;
-  /** `retention.bytes`, -1 for no limit. */
+  /** `retention.bytes`, negative for no limit. */
   readonly retentionBytes: number;
   /** `max.message.bytes`: the maximum size of a batch as it is received, compressed or not. */
   readonly maxMessageBytes: number;

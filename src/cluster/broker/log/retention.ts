@@ -31,6 +31,13 @@ export function getExpiryCause(segment: LogSegment, config: LogConfig, now: numb
   return isTooOld(segment, config, now) ? 'retention.ms' : 'retention.bytes';
 }
 
+/** Returns true if `retention.ms` or `retention.bytes` is lower than before. */
+export function isRetentionLowered(before: LogConfig, after: LogConfig): boolean {
+  return (['retentionMs', 'retentionBytes'] as const).some(
+    (limit) => after[limit] >= 0 && (before[limit] < 0 || after[limit] < before[limit]),
+  );
+}
+
 function isTooOld(segment: LogSegment, config: LogConfig, now: number): boolean {
   return config.retentionMs >= 0 && now - segment.largestTimestamp > config.retentionMs;
 }

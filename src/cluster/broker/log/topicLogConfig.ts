@@ -8,12 +8,13 @@ export function topicLogConfig(configs: BrokerConfigs, overrides: ReadonlyMap<st
   const getNumber = (name: string): number => configs.topicNumber(overrides, name);
   const policies = splitList(configs.topicString(overrides, 'cleanup.policy'));
   const timestampType = configs.topicString(overrides, 'message.timestamp.type');
+  const segmentConfig = overrides.has('internal.segment.bytes') ? 'internal.segment.bytes' : 'segment.bytes';
   return {
     ...defaultLogConfig,
     cleanupPolicy: (['delete', 'compact'] as const).filter((policy) => policies.includes(policy)),
-    segmentBytes: getNumber('segment.bytes'),
+    segmentBytes: getNumber(segmentConfig),
     // Eddy lowers the brokers' segment size, which must not limit the size of a message.
-    limitsBatchToSegment: overrides.has('segment.bytes'),
+    limitsBatchToSegment: overrides.has(segmentConfig),
     segmentMs: getNumber('segment.ms'),
     segmentJitterMs: getNumber('segment.jitter.ms'),
     retentionMs: getNumber('retention.ms'),

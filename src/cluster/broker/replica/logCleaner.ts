@@ -79,7 +79,9 @@ export class LogCleaner {
   }
 
   #selectDirtiest(): Cleaning | undefined {
-    const { timers, limit } = this.#host;
+    const { timers, limit, configs } = this.#host;
+    if (!configs.boolean('log.cleaner.enable') || configs.number('log.cleaner.threads') === 0)
+      return undefined;
     requestEarlyCompaction(this.#host.partitions(), limit, timers.now);
     let dirtiest: Omit<Cleaning, 'round'> | undefined;
     for (const partition of this.#host.partitions()) {

@@ -10,6 +10,7 @@ import { type MetadataImage, type TopicImage, topicResource } from '../controlle
 import type { Disk } from '../disk.ts';
 import type { ClusterLimit } from '../limit/clusterLimit.ts';
 import type { LogConfig } from '../log/logConfig.ts';
+import { isRetentionLowered } from '../log/retention.ts';
 import { topicLogConfig } from '../log/topicLogConfig.ts';
 import type { Reply } from '../peers.ts';
 import type { Purgatory } from '../purgatory.ts';
@@ -161,10 +162,11 @@ export class ReplicaManager {
   topicConfigChanged(topic: TopicImage): void {
     const config = this.#getLogConfig(topic);
     for (const partition of this.#byTopic.get(topic.id)?.values() ?? []) {
+      const isLowered = isRetentionLowered(partition.log.configs, config);
       partition.updateConfigs(config);
       this.#updateCompactedSet(partition);
       // Apply a shorter retention immediately. Kafka would take up to five minutes.
-      this.#enforceRetention(partition);
+      if (isLowered) this.#enforceRetention(partition);
     }
   }
 

@@ -42,8 +42,12 @@ const tuningConfig = anyOf(
   /^broker\.(?:rack|id\.)|^reserved\.broker|^schema\.registry\.url$|(?:topic|state\.log)\.segment\.bytes$/,
 );
 
-/** Eddy always behaves as these settings specify. */
-const builtInSettings = new Set(['delete.topic.enable=true', 'compression.type=producer']);
+/** Eddy behaves as these settings specify without a config. */
+const builtInSettings = new Set([
+  'delete.topic.enable=true',
+  'log.cleaner.enable=true',
+  'compression.type=producer',
+]);
 
 /** With one broker, Eddy's internal topics have one replica anyway. */
 const internalReplication = /^(?:offsets|transaction|share)\..*\.(?:replication\.factor|min\.isr)$/;
@@ -62,9 +66,9 @@ export function convertBrokerConfigs(
     const unsupported: string[] = [];
     for (const [name, value] of broker.configs) {
       if (deploymentConfig.test(name) || (brokers.length === 1 && internalReplication.test(name))) continue;
+      if (builtInSettings.has(`${name}=${value.toLowerCase()}`)) continue;
       if (value.includes(unknownText) || !rules.supportsBrokerConfig(name, value)) {
-        if (!tuningConfig.test(name) && !builtInSettings.has(`${name}=${value.toLowerCase()}`))
-          unsupported.push(name);
+        if (!tuningConfig.test(name)) unsupported.push(name);
       } else if (!declared.has(name)) declared.set(name, value);
       else if (declared.get(name) !== value)
         notes.add((l10n) => l10n.t('{0}: {1}, which differs between the brokers.', broker.name, name));

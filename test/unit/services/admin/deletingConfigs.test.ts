@@ -12,12 +12,14 @@ describe('the configs that can delete messages', () => {
   it("have the brokers' names and defaults", () => {
     const configs = new BrokerConfigs({});
     for (const [name, { fallback, brokerConfigs }] of Object.entries(deletionRules)) {
-      assert.equal(fallback, configs.topicString(new Map(), name), name);
+      const hasDefault = topicConfigs.get(name)?.default !== null;
+      assert.equal(fallback, hasDefault ? configs.topicString(new Map(), name) : '-1', name);
       assert.equal(brokerConfigs[0], topicConfigs.get(name)?.brokerConfig, name);
     }
   });
 
   for (const [policy, name, before, after, expected] of [
+    ['compact', 'internal.segment.bytes', '2048', '1024', true],
     ['delete', 'retention.ms', '60000', '6', true],
     ['delete', 'retention.ms', '6', '60000', false],
     ['delete', 'retention.ms', '-1', '60000', true],

@@ -14,6 +14,13 @@ export const groups: readonly ConfigDefinition[] = [
     'LIST',
     'uniform,range',
     'Assignors of the consumer group protocol. The first one is the default.',
+    {
+      implemented: true,
+      validate: (value) =>
+        value.split(',').every((item) => ['uniform', 'range'].includes(toAssignorName(item)))
+          ? undefined
+          : 'Eddy has no plugins. Use uniform, range or both',
+    },
   ),
   config(
     'group.consumer.heartbeat.interval.ms',
@@ -186,3 +193,10 @@ export const groups: readonly ConfigDefinition[] = [
     'Maximum size of a segment of __consumer_offsets.',
   ),
 ];
+
+/** Converts the class name of a built-in assignor to its short name. */
+export function toAssignorName(item: string): string {
+  const [, name] =
+    /^org\.apache\.kafka\.coordinator\.group\.assignor\.(Uniform|Range)Assignor$/.exec(item) ?? [];
+  return name?.toLowerCase() ?? item;
+}

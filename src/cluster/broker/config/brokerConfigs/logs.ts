@@ -28,7 +28,9 @@ export const logs: readonly ConfigDefinition[] = [
     'Total memory that the cleaner threads use to find duplicate keys.',
     { dynamic: 'cluster-wide' },
   ),
-  config('log.cleaner.enable', 'BOOLEAN', 'true', 'Run the log cleaner, which compacts topics.'),
+  config('log.cleaner.enable', 'BOOLEAN', 'true', 'Run the log cleaner, which compacts topics.', {
+    implemented: true,
+  }),
   config(
     'log.cleaner.io.buffer.load.factor',
     'DOUBLE',
@@ -50,7 +52,8 @@ export const logs: readonly ConfigDefinition[] = [
     'Maximum rate at which the log cleaner reads and writes.',
     { dynamic: 'cluster-wide' },
   ),
-  config('log.cleaner.threads', 'INT', '1', 'Threads that compact logs.', {
+  config('log.cleaner.threads', 'INT', '1', 'Threads that compact logs. Eddy uses at most one.', {
+    implemented: true,
     dynamic: 'cluster-wide',
     min: 0,
     isThreadCount: true,

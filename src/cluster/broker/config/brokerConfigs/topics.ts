@@ -22,7 +22,7 @@ export const topics: readonly ConfigDefinition[] = [
     implemented: true,
     min: 1,
   }),
-  config('delete.topic.enable', 'BOOLEAN', 'true', 'Allow topics to be deleted.'),
+  config('delete.topic.enable', 'BOOLEAN', 'true', 'Allow topics to be deleted.', { implemented: true }),
   config(
     'eddy.zookeeper.topic.creation',
     'BOOLEAN',

@@ -27,7 +27,7 @@ export function commitConsumerGroupChange(
       before,
       after: group,
       reason: change.reason,
-      assignorName: preferredAssignorName(group),
+      assignorName: preferredAssignorName(shard.configs, group),
       subscriptionKey: ({ metadata }) => String(metadata.subscribedTopicNames),
     });
   };

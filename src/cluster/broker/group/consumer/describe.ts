@@ -34,7 +34,7 @@ export function describeConsumerGroup(
     groupState: group.state,
     groupEpoch: group.epoch,
     assignmentEpoch: group.targetEpoch,
-    assignorName: preferredAssignorName(group),
+    assignorName: preferredAssignorName(shard.configs, group),
     members: Array.from(group.members.values(), (member) => describeMember(group, member, shard.topics)),
     authorizedOperations: includeAuthorizedOperations ? allGroupOperations : operationsOmitted,
   };

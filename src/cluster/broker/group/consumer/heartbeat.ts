@@ -39,8 +39,9 @@ const followUpIntervalMs = 100;
 export function validateConsumerHeartbeat(
   request: ConsumerHeartbeatRequest,
   apiVersion: number,
+  assignors: readonly string[],
 ): ConsumerHeartbeatResponse | undefined {
-  return catchAsResponse(() => checkConsumerHeartbeat(request, apiVersion));
+  return catchAsResponse(() => checkConsumerHeartbeat(request, apiVersion, assignors));
 }
 
 /** Handles a heartbeat and responds after its changes are committed. */

@@ -4,21 +4,24 @@ import { ApiError } from '../../controller/apiError.ts';
 import { staticLeaveEpoch } from '../memberChecks.ts';
 import { checkHeartbeatIds, throwInvalidRequestIf } from '../requestChecks.ts';
 import type { ConsumerHeartbeatRequest } from './heartbeat.ts';
-import { assignors } from './targetAssignment.ts';
 
 /** From this version, members generate their own IDs (KIP-1082). */
 const clientGeneratedIdVersion = 1;
 
 /** @throws INVALID_REQUEST or UNSUPPORTED_ASSIGNOR */
-export function checkConsumerHeartbeat(request: ConsumerHeartbeatRequest, apiVersion: number): void {
+export function checkConsumerHeartbeat(
+  request: ConsumerHeartbeatRequest,
+  apiVersion: number,
+  assignors: readonly string[],
+): void {
   const { instanceId, memberEpoch, serverAssignor } = request;
   const needsId = apiVersion >= clientGeneratedIdVersion || memberEpoch > 0 || memberEpoch === -1;
   checkHeartbeatIds(request, needsId);
   if (memberEpoch === 0) checkJoin(request);
   throwInvalidRequestIf(memberEpoch === staticLeaveEpoch && instanceId === null, "InstanceId can't be null.");
   throwInvalidRequestIf(memberEpoch < staticLeaveEpoch, 'MemberEpoch is invalid.');
-  if (serverAssignor !== null && !assignors.has(serverAssignor)) {
-    const supported = [...assignors.keys()].join(', ');
+  if (serverAssignor !== null && !assignors.includes(serverAssignor)) {
+    const supported = assignors.join(', ');
     const message = `ServerAssignor ${serverAssignor} is not supported. Supported assignors: ${supported}.`;
     throw new ApiError(errorCodes.UNSUPPORTED_ASSIGNOR, message);
   }

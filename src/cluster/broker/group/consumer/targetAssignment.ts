@@ -1,5 +1,5 @@
 /** Decides when a consumer group needs a new target assignment, selects the assignor, and runs it. */
-import { getNumericGroupConfig } from '../groupConfigs.ts';
+import { type GroupConfigs, getNumericGroupConfig } from '../groupConfigs.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
 import type { AssignableTopic, Assignor } from './assignor.ts';
 import type { ConsumerGroup } from './consumerGroup.ts';
@@ -8,18 +8,21 @@ import { haveSameKeys } from './partitions.ts';
 import { assignRanges } from './rangeAssignor.ts';
 import { assignUniformly } from './uniformAssignor.ts';
 
-/** The assignors by the name that clients request. The first one is the default. */
-export const assignors: ReadonlyMap<string, Assignor> = new Map([
+/** The assignors by the name that clients request. */
+const assignors: ReadonlyMap<string, Assignor> = new Map([
   ['uniform', assignUniformly],
   ['range', assignRanges],
 ]);
 
-/** Returns the assignor that most members request. */
-export function preferredAssignorName({ members }: ConsumerGroup): string {
-  const votes = new Map([...assignors.keys()].map((name) => [name, 0]));
+/** Returns the assignor that most members request, or else the first one of the broker. */
+export function preferredAssignorName(
+  { consumerAssignors }: GroupConfigs,
+  { members }: ConsumerGroup,
+): string {
+  const votes = new Map(consumerAssignors.map((name) => [name, 0]));
   for (const { metadata } of members.values()) {
     const { serverAssignor: name } = metadata;
-    if (name !== null && assignors.has(name)) votes.set(name, (votes.get(name) ?? 0) + 1);
+    if (name !== null && votes.has(name)) votes.set(name, (votes.get(name) ?? 0) + 1);
   }
   const [winner] = [...votes].reduce((best, next) => (next[1] > best[1] ? next : best));
   return winner;
@@ -50,7 +53,10 @@ export function isTargetAssignmentDue({ configs, timers }: ShardState, group: Co
 }
 
 /** Computes the target assignment for the current group epoch. */
-export function updateTargetAssignment({ topics, timers }: ShardState, change: ConsumerGroupChange): void {
+export function updateTargetAssignment(
+  { configs, topics, timers }: ShardState,
+  change: ConsumerGroupChange,
+): void {
   const { group } = change;
   const { epoch, members, targets } = group;
   const subscribers = [...members.values()].map((member) => ({
@@ -58,7 +64,7 @@ export function updateTargetAssignment({ topics, timers }: ShardState, change: C
     topics: toAssignableTopics(group.subscribedTopics(member), topics),
     previousTarget: group.target(member.memberId),
   }));
-  const assign = assignors.get(preferredAssignorName(group)) ?? assignUniformly;
+  const assign = assignors.get(preferredAssignorName(configs, group)) ?? assignUniformly;
   for (const [memberId, partitions] of assign(subscribers)) {
     const previous = targets.get(memberId);
     if (previous !== undefined && haveSameKeys(previous, partitions)) continue;

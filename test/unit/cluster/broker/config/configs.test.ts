@@ -86,7 +86,7 @@ describe('BrokerConfigs', () => {
   it("uses Kafka's default for every topic config", () => {
     const configs = new BrokerConfigs({});
     for (const { name, default: value } of topicConfigs.values()) {
-      assert.equal(configs.topicString(none, name), value, name);
+      if (value !== null) assert.equal(configs.topicString(none, name), value, name);
     }
   });
 });
@@ -130,6 +130,13 @@ describe('config values', () => {
     it(`rejects ${name}=${value}`, () =>
       assert.equal(validateConfigValue(getDefinition(name), value), reason));
   }
+
+  it('accepts only the built-in assignors of consumer groups', () => {
+    const create = (value: string) => new BrokerConfigs({ 'group.consumer.assignors': value });
+    create('range, org.apache.kafka.coordinator.group.assignor.UniformAssignor');
+    for (const value of ['', 'range,com.example.RangeAssignor'])
+      assert.throws(() => create(value), /Eddy has no plugins/);
+  });
 
   it('formats values as Kafka does', () => {
     assert.equal(canonicalValue(getDefinition('preallocate'), ' TRUE'), 'true');

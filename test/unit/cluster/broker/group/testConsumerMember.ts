@@ -65,7 +65,7 @@ export class TestConsumerMember {
       topicPartitions: groupByTopic(this.owned),
       ...request,
     };
-    const errorResponse = validateConsumerHeartbeat(fullRequest, 1);
+    const errorResponse = validateConsumerHeartbeat(fullRequest, 1, ['uniform', 'range']);
     if (errorResponse !== undefined) this.#receive(errorResponse);
     else
       this.harness.shard.consumerHeartbeat(

@@ -18,7 +18,7 @@ class CleaningNode {
   readonly partitions: Partition[];
   readonly removedPartitions = new Set<Partition>();
 
-  constructor(...logs: readonly Log[]) {
+  constructor(logs: readonly Log[], configs: Readonly<Record<string, string>> = {}) {
     this.partitions = logs.map((log, index) => {
       const host = {
         nodeId: 1,
@@ -43,7 +43,7 @@ class CleaningNode {
         { memoryLimitBytes: Infinity },
         { memory: new LogMemory(), topics: new StoredTopics(() => []), nodeCount: 1, now: () => 0 },
       ),
-      configs: new BrokerConfigs({ 'log.cleaner.backoff.ms': String(backoffMs) }),
+      configs: new BrokerConfigs({ 'log.cleaner.backoff.ms': String(backoffMs), ...configs }),
       partitions: () => this.partitions.filter((partition) => !this.removedPartitions.has(partition)),
       hasPartition: (partition) => !this.removedPartitions.has(partition),
     });
@@ -69,7 +69,7 @@ describe('LogCleaner', () => {
   it('waits for log.cleaner.backoff.ms, then cleans the logs one at a time, dirtiest first', () => {
     const halfCleanLog = createLog('a:1', 'a:2', 'a:3', 'a:4');
     halfCleanLog.advanceFirstDirtyOffset(2);
-    const node = new CleaningNode(halfCleanLog, createLog('a:1', 'a:2', 'b:1'));
+    const node = new CleaningNode([halfCleanLog, createLog('a:1', 'a:2', 'b:1')]);
     node.advance(backoffMs - 1);
     assert.deepEqual(node.firstDirtyOffsets, [2, 0]);
     node.advance(1);
@@ -82,9 +82,17 @@ describe('LogCleaner', () => {
     );
   });
 
+  for (const configs of [{ 'log.cleaner.enable': 'false' }, { 'log.cleaner.threads': '0' }]) {
+    it(`cleans nothing with ${JSON.stringify(configs)}`, () => {
+      const node = new CleaningNode([createLog('a:1', 'a:2', 'b:1')], configs);
+      node.advance(2 * backoffMs);
+      assert.deepEqual(node.firstDirtyOffsets, [0]);
+    });
+  }
+
   it('checks again after each backoff, and cleans only below the high watermark', () => {
     const log = createLog('a:1', 'a:2', 'b:1');
-    const node = new CleaningNode(log);
+    const node = new CleaningNode([log]);
     node.advance(backoffMs + 50);
     appendKeyed(log, keyedBatch('a:3'), keyedBatch('a:4'), keyedBatch('b:2'));
     node.advance(backoffMs + 50);
@@ -100,13 +108,13 @@ describe('LogCleaner', () => {
     const createLargeLog = (): Log =>
       createLog(...Array.from({ length: 20 }, (_, index) => `a:${index}${largeValue}`));
     const log = createLargeLog();
-    const node = new CleaningNode(log);
+    const node = new CleaningNode([log]);
     node.advance(backoffMs);
     assert.deepEqual([readKeyedRecords(log).length, node.firstDirtyOffsets], [20, [0]]);
     node.advance(500);
     assert.deepEqual([readKeyedRecords(log).length, node.firstDirtyOffsets], [2, [19]]);
     const removed = createLargeLog();
-    const other = new CleaningNode(removed);
+    const other = new CleaningNode([removed]);
     other.advance(backoffMs);
     other.removedPartitions.add(other.partitions[0] as Partition);
     other.advance(500);
