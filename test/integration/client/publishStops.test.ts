@@ -13,6 +13,7 @@ import type { LineMessage } from '../../../src/client/produce/input/messageReade
 import { PublishPipeline } from '../../../src/client/produce/publishPipeline.ts';
 import { partitionForKey } from '../../../src/client/produce/send/partitioner.ts';
 import { createSendSettings, type SendChoices } from '../../../src/client/produce/send/sendSettings.ts';
+import type { PublishWarning } from '../../../src/client/produce/stages/publishStage.ts';
 import { noChoices } from '../../../src/client/schemas/topicChoices.ts';
 import { plainText } from '../../../src/formats/kafkaFile/formats.ts';
 import { parseKafkaFile } from '../../../src/formats/kafkaFile/parse.ts';
@@ -150,13 +151,26 @@ describe('a tombstone', () => {
       assert.equal(await publish(client, topic, { key, ...exported }), keyPartition, topic);
       assert.equal(await publish(client, topic, { key }), 'missingEncoder', `typed for ${topic}`);
     }
-    const edited = { key: Buffer.from('3'), ...exported };
-    assert.equal(await publish(client, 'integers', edited), 'missingEncoder');
+    for (const text of ['abc', '1234'])
+      assert.equal(
+        await publish(client, 'integers', { key: Buffer.from(text), ...exported }),
+        'missingEncoder',
+      );
     const target = { service: client, topic: 'integers', l10n, registry: undefined, choices: noChoices };
-    const options = { ...target, keepsPartition: false, isDryRun: true, produceOptions: {}, onWarning() {} };
+    const options = {
+      ...target,
+      keepsPartition: false,
+      isDryRun: true,
+      produceOptions: {},
+      onWarning: ({ text }: PublishWarning) => assert.fail(text),
+    };
     const encoders = new Map([['key', { format: { name: 'integer' }, isExplicit: false }]] as const);
     const source = () => [[{ line: 1, key, value: null }]];
     assert.equal(await new PublishPipeline({ ...options, encoders }).validate(source), 1, 'an encoded key');
+    assert.equal(
+      await new PublishPipeline(options).validate(() => [[{ line: 1, key, value: null, ...exported }]]),
+      1,
+    );
   });
 
   it('is rejected if its key is text and Eddy has published the keys as longs', async () => {

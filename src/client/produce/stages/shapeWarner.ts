@@ -2,9 +2,11 @@
 
 import type { Localizer } from '../../../base/localizer.ts';
 import { escapeUnprintable } from '../../../base/text/textWidth.ts';
+import { decodeUtf8 } from '../../../formats/messages/bytes.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import {
   compareShape,
+  isValidIn,
   minSampleSize,
   type ShapeWarning,
   selectTemplate,
@@ -62,7 +64,10 @@ export async function createShapeWarner(
   const shape = await loadTopicShape(service, topic, decoder, { readSample });
   const checkShape: ShapeWarner = (message) => {
     if (shape === undefined) return [];
-    return compareShape(message, shape).map((warning) => {
+    const differences = compareShape(message, shape).filter(
+      ({ field }) => field !== 'key' || !hasExactKey(message, shape, target),
+    );
+    return differences.map((warning) => {
       const text = l10n.t(selectTemplate(warning, place), ...warning.values);
       return { text, remedies: [...listFixes(warning, message, shape), allowMismatch] };
     });
@@ -70,6 +75,19 @@ export async function createShapeWarner(
   if (shape !== undefined && shape.sampleSize >= minSampleSize) return checkShape;
   const checkSubjects = await createSubjectWarner(target, teamChoices);
   return (message) => [...checkSubjects(message), ...checkShape(message)];
+}
+
+/**
+ * Returns true if an exported or encoded key has the topic's format, even if its bytes are printable.
+ * Exported digits do not count, because they can be the text key of another topic.
+ */
+export function hasExactKey(
+  { key, offset }: LineMessage,
+  shape: TopicShape,
+  { encoders }: ComparedTopic,
+): boolean {
+  if (key === undefined || !isValidIn(key, shape.encodings.key)) return false;
+  return offset === undefined ? encoders?.has('key') === true : !/^[-\d.]+$/.test(decodeUtf8(key));
 }
 
 export async function loadDecoder({ registry, topic, root, l10n, choices }: ComparedTopic) {

@@ -2,11 +2,11 @@
 import { isReadableText } from '../../../formats/messages/bytes.ts';
 import { LineError } from '../../../formats/messages/lineError.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
-import { hasEncoding, isValidIn, minSampleSize } from '../../../formats/messages/shape/compareShape.ts';
+import { hasEncoding, minSampleSize } from '../../../formats/messages/shape/compareShape.ts';
 import { loadTopicShape } from '../../formats/loadTopicShape.ts';
 import type { LineMessage } from '../input/messageReader.ts';
 import type { TopicEvidence } from '../topicEvidence.ts';
-import { allowMismatch, type ComparedTopic, encodeGoal, loadDecoder } from './shapeWarner.ts';
+import { allowMismatch, type ComparedTopic, encodeGoal, hasExactKey, loadDecoder } from './shapeWarner.ts';
 
 /** @throws {LineError} */
 export type TombstoneKeyCheck = (message: LineMessage) => void;
@@ -45,9 +45,8 @@ export async function createTombstoneKeyCheck(
   if (place === 'message') remedies.push({ ...allowMismatch, option: 'key-format', value: 'string' });
   return (message) => {
     if (!isTextTombstone(message) || hasEncoding(message, 'key', encoding)) return;
-    // An exported or encoded key was not typed. Its bytes can be printable by chance.
-    const isExact = message.offset !== undefined || encoders?.has('key') === true;
-    if (isExact && isValidIn(message.key ?? new Uint8Array(), encoding)) return;
+    const isExportedBinary = encoding === 'binary' && message.offset !== undefined;
+    if (isExportedBinary || hasExactKey(message, shape, target)) return;
     const error = new LineError(message.line, 'This tombstone would miss its key. {0}', reason);
     throw error.withRemedies('missingEncoder', ...remedies);
   };

@@ -182,9 +182,9 @@ export function hasEncoding(message: MessageToSend, side: RecordSide, encoding: 
   return !isPrintable && 'value' in decodeToJson(bytes, format);
 }
 
-/** Like `hasEncoding`, for bytes that are known not to be typed text. */
-export function isValidIn(bytes: Uint8Array, encoding: PayloadEncoding): boolean {
-  if (encoding === 'binary') return true;
+/** Returns true if the encoding is a format such as `integer`, and can decode the bytes. */
+export function isValidIn(bytes: Uint8Array, encoding: PayloadEncoding | undefined): boolean {
+  if (!encoding?.startsWith('format:')) return false;
   const parsed = parseReadFormat(encoding.slice('format:'.length));
   return 'value' in parsed && isPlainFormat(parsed.value) && 'value' in decodeToJson(bytes, parsed.value);
 }

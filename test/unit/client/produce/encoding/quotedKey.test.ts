@@ -8,6 +8,7 @@ import { loadEncoder } from '../../../../../src/client/schemas/encoder.ts';
 import { noChoices } from '../../../../../src/client/schemas/topicChoices.ts';
 import type { MessageOverrides } from '../../../../../src/formats/messages/input/messageOverrides.ts';
 import { loadMessageFixer } from '../../../../../src/services/run/fixMessages.ts';
+import { acceptUnquotedKey } from '../../../../../src/services/run/planEncoders.ts';
 import { useTemporaryProjects } from '../../../services/project/compose/temporaryProject.ts';
 import { record } from '../../../views/dashboard/messages/recordFixtures.ts';
 import { listedRegistry as registry } from '../../schemas/listedRegistry.ts';
@@ -50,6 +51,15 @@ describe('a key under a string schema', () => {
       readKey('v', { key: '"dock"' }, { 'key-schema': `${root}/${file}`, 'no-schema-id': true });
     assert.equal(await read('key.json'), '"dock"');
     assert.equal(await read('key.avsc'), '\x02\x08dock');
+  });
+
+  it('is the same with and without quotes in the form and in a block', async () => {
+    const { schema } = (await planEncoders({}, 'orders', registry)).get('key') ?? {};
+    const encoder = acceptUnquotedKey(schema ?? assert.fail(), 'key');
+    for (const [key, content] of Object.entries(contents)) {
+      const encoded = encoder.encode(key);
+      assert.equal(encoded.problems ?? Buffer.from(encoded.bytes).toString(), toAvro(content));
+    }
   });
 
   it('keeps its quotes with the format string, and in a field', async () => {
