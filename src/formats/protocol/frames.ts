@@ -8,6 +8,10 @@ import { requestHeader, responseHeader } from './messages/headers.ts';
 import type { Api, Decoded, Encodable } from './schema.ts';
 
 const lengthBytes = 4;
+/** The first two bytes of a ClientHello: the record type "handshake", and the major version of TLS. */
+const tlsHandshakePrefix = 0x1603;
+const tlsHandshakeMessage =
+  'the client started a TLS handshake, but this port does not use TLS. Turn off TLS in the client, for example with security.protocol=PLAINTEXT';
 const emptyBuffer = Buffer.alloc(0);
 
 /** Splits a byte stream into frames. */
@@ -118,6 +122,7 @@ export class FrameReader {
   #frameSize(buffer: Buffer, position: number): number {
     const length = buffer.readInt32BE(position);
     if (length < 0 || length > this.#maxFrameBytes) {
+      if (length >>> 16 === tlsHandshakePrefix) throw new ProtocolError(tlsHandshakeMessage);
       throw new ProtocolError(`frame size ${length} is outside the limit of ${this.#maxFrameBytes} bytes`);
     }
     return lengthBytes + length;

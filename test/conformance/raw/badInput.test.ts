@@ -4,6 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
+import { connect as connectTls } from 'node:tls';
 import { encodeRequestFrame } from '../../../src/formats/protocol/frames.ts';
 import { apiVersionsApi } from '../../../src/formats/protocol/messages/apiVersions.ts';
 import { metadataApi } from '../../../src/formats/protocol/messages/metadata.ts';
@@ -31,7 +32,6 @@ describe('bad input', () => {
 
   const invalidInputs: readonly (readonly [string, () => Buffer])[] = [
     ['an HTTP request', () => Buffer.from('GET / HTTP/1.1\r\nHost: localhost\r\n\r\n')],
-    ['a TLS hello', () => Buffer.concat([Buffer.from([0x16, 3, 1, 2, 0, 1]), randomBytes(512)])],
     ['a frame one byte longer than allowed', () => toFrame(Buffer.alloc(16), maxRequestBytes + 1)],
     ['a negative length', () => toFrame(Buffer.alloc(16), -1)],
     ['random bytes in a frame', () => toFrame(Buffer.concat([Buffer.from([0x7f]), randomBytes(63)]))],
@@ -60,6 +60,15 @@ describe('bad input', () => {
       await assertClusterWorks(clean);
     });
   }
+
+  it('closes the connection after a TLS handshake, and logs that the port has no TLS', async () => {
+    const { socket, closed } = await connectRaw(clean);
+    connectTls({ socket }).on('error', () => undefined);
+    await closed;
+    await expectLogLine();
+    if (isEddy()) assert.match(log[0] ?? '', /started a TLS handshake, but this port does not use TLS/);
+    await assertClusterWorks(clean);
+  });
 
   it('responds to the requests before the malformed one', async () => {
     const connection = await connectRaw(clean);
