@@ -39,6 +39,7 @@ export class TransactionCoordinator extends CoordinatorRuntime<TransactionShard>
           markers: new MarkerSender({ image, timers, peers }, partition.leaderEpoch),
           maxTimeoutMs: configs.number('transaction.max.timeout.ms'),
           expirationMs: configs.number('transactional.id.expiration.ms'),
+          getTransactionVersion: () => image.featureLevels.get('transaction.version') ?? 0,
           allocateProducerId: (done) => host.producerIds.allocate(done),
         }),
     });

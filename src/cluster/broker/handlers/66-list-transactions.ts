@@ -30,7 +30,7 @@ export const listTransactions = handler({
       ({ transactionalId, producerId, state, startedAt }) =>
         (stateFilters.length === 0 || stateFilters.includes(state)) &&
         (producerIdFilters.length === 0 || producerIdFilters.includes(producerId)) &&
-        (durationFilter < 0 || (startedAt >= 0 && broker.timers.now - startedAt > durationFilter)) &&
+        (durationFilter < 0 || broker.timers.now - startedAt > durationFilter) &&
         pattern.matches(transactionalId),
     );
     respond({

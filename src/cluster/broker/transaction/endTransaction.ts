@@ -16,7 +16,7 @@ export interface EndTxnRequest extends ProducerIdAndEpoch {
 export type EndTxnDecision = 'end' | { readonly errorCode: number };
 
 export function validateEndTxn(transaction: TransactionMetadata, request: EndTxnRequest): EndTxnDecision {
-  const isRetry = transaction.version >= 2 && isRetriedRequest(transaction, request);
+  const isRetry = request.version >= 2 && isRetriedRequest(transaction, request);
   if (transaction.producerId !== request.producerId && !isRetry) {
     return { errorCode: errorCodes.INVALID_PRODUCER_ID_MAPPING };
   }
@@ -30,14 +30,14 @@ export function validateEndTxn(transaction: TransactionMetadata, request: EndTxn
       // With transaction version 2, the epoch was already bumped when the transaction entered the prepare
       // state, so a retry has the old epoch. A request with the new epoch is rejected, because no transaction
       // has started in that epoch yet.
-      if (transaction.version >= 2 && !isRetry) return { errorCode: errorCodes.PRODUCER_FENCED };
+      if (request.version >= 2 && !isRetry) return { errorCode: errorCodes.PRODUCER_FENCED };
       const isSameResult = request.isCommit === (transaction.state === 'PrepareCommit');
       return { errorCode: isSameResult ? errorCodes.CONCURRENT_TRANSACTIONS : errorCodes.INVALID_TXN_STATE };
     }
     case 'CompleteCommit':
     case 'CompleteAbort': {
       const isSameResult = request.isCommit === (transaction.state === 'CompleteCommit');
-      if (transaction.version >= 2 && !isRetry) return validateEmptyEndTxn(request);
+      if (request.version >= 2 && !isRetry) return validateEmptyEndTxn(request);
       return { errorCode: isSameResult ? errorCodes.NONE : errorCodes.INVALID_TXN_STATE };
     }
     case 'Empty':
@@ -53,6 +53,10 @@ function validateEmptyEndTxn({ isCommit, version }: EndTxnRequest): EndTxnDecisi
   return version >= 2 && !isCommit ? 'end' : { errorCode: errorCodes.INVALID_TXN_STATE };
 }
 
+/**
+ * Also true for the first request after the coordinator has aborted the transaction at its timeout. The
+ * producer's own abort then succeeds, and returns the new epoch.
+ */
 function isRetriedRequest(transaction: TransactionMetadata, request: EndTxnRequest): boolean {
   if (transaction.state === 'Ongoing' || transaction.state === 'Empty') return false;
   if (transaction.producerId === request.producerId)

@@ -22,8 +22,8 @@ export interface TransactionMetadata extends ProducerIdAndEpoch {
    */
   readonly nextProducerId: number;
   /**
-   * The producer epoch before the last epoch bump that the producer requested, or -1. A request with this
-   * epoch is a retry of the request that caused the bump.
+   * The producer epoch before the last epoch bump, or -1 if the bump has fenced that producer permanently.
+   * InitProducerId with this epoch returns the current one.
    */
   readonly previousEpoch: number;
   readonly timeoutMs: number;
@@ -102,8 +102,8 @@ export function prepareInitProducerId(
   if (current.producerEpoch === -1 || isCurrent) {
     return { next: { ...reset, producerEpoch, previousEpoch: current.producerEpoch } };
   }
-  // The producer is retrying the request that caused the last epoch bump. It must be the same producer,
-  // because a request from another producer would have reset `previousEpoch`.
+  // The producer is retrying the request that caused the last epoch bump, or its transaction has timed out.
+  // No other producer has been initialized since, because that would have reset `previousEpoch`.
   if (expected.producerEpoch === current.previousEpoch) return { next: reset };
   return { error: errorCodes.PRODUCER_FENCED };
 }
@@ -133,26 +133,32 @@ export function hasPartition({ partitions }: TransactionMetadata, topic: string,
   return partitions.get(topic)?.has(index) === true;
 }
 
+export interface TransactionOutcome {
+  readonly isCommit: boolean;
+  /** The `transaction.version` of the client, or of the cluster if the coordinator aborts the transaction. */
+  readonly version: number;
+  /** True if the transaction has timed out, or another producer takes over the transactional ID. */
+  readonly fencesProducer?: boolean;
+}
+
 /**
  * Returns the PrepareCommit or PrepareAbort state, after which the markers are written.
- * @param version the client's transaction version. From version 2, the epoch is bumped.
  * @param nextProducerId the ID to use if the epochs are exhausted
  */
 export function prepareAbortOrCommit(
   current: TransactionMetadata,
-  { isCommit, version }: { readonly isCommit: boolean; readonly version: number },
+  outcome: TransactionOutcome,
   now: number,
   nextProducerId = -1,
 ): TransactionMetadata {
-  const bumpedEpochs =
-    version >= 2 ? { producerEpoch: current.producerEpoch + 1, previousEpoch: current.producerEpoch } : {};
+  const { isCommit, version } = outcome;
   // A transaction without partitions has no start time yet.
   const startedAt = current.state === 'Ongoing' ? current.startedAt : now;
   const partitions = current.state === 'Ongoing' ? current.partitions : noPartitions;
   const state = isCommit ? 'PrepareCommit' : 'PrepareAbort';
   return {
     ...current,
-    ...bumpedEpochs,
+    ...getEpochsAfter(current, outcome),
     state,
     startedAt,
     partitions,
@@ -163,12 +169,17 @@ export function prepareAbortOrCommit(
 }
 
 /**
- * Bumps the epoch and aborts the transaction. Used when the transaction times out or another producer takes
- * over the transactional ID.
+ * From version 2, each transaction ends with an epoch bump. The producer can then obtain the new epoch with
+ * its previous one, also after a timeout. Before version 2, only fencing bumps the epoch, and it is final.
  */
-export function prepareFenceProducer(current: TransactionMetadata, now: number): TransactionMetadata {
-  const producerEpoch = Math.min(current.producerEpoch + 1, maxEpoch);
-  return { ...current, producerEpoch, previousEpoch: -1, state: 'PrepareAbort', updatedAt: now, version: 0 };
+function getEpochsAfter(
+  { producerEpoch, previousEpoch }: TransactionMetadata,
+  { version, fencesProducer }: TransactionOutcome,
+): Pick<TransactionMetadata, 'producerEpoch' | 'previousEpoch'> {
+  const bumpedEpoch = Math.min(producerEpoch + 1, maxEpoch);
+  if (version >= 2) return { producerEpoch: bumpedEpoch, previousEpoch: producerEpoch };
+  if (fencesProducer === true) return { producerEpoch: bumpedEpoch, previousEpoch: -1 };
+  return { producerEpoch, previousEpoch };
 }
 
 /** Returns the state after all markers are written. */

@@ -25,6 +25,8 @@ export interface TransactionShardOptions {
   readonly maxTimeoutMs: number;
   /** `transactional.id.expiration.ms` */
   readonly expirationMs: number;
+  /** Returns the cluster's level of the feature `transaction.version`. */
+  getTransactionVersion(): number;
   /** Allocates a producer ID. `done` receives undefined if no controller responds. */
   allocateProducerId(done: (producerId: number | undefined) => void): void;
 }
@@ -181,30 +183,8 @@ export class TransactionShard implements CoordinatorShard {
       if (errorCode === errorCodes.NONE) respond({ errorCode, ...states.nextProducer(entry.transaction) });
       else fail(errorCode);
     };
-    if (decision !== 'end') {
-      respondWith(decision.errorCode);
-      return;
-    }
-    const { timers, allocateProducerId } = this.#options;
-    if (end.version < 2 || !states.isEpochExhausted(entry.transaction)) {
-      this.#writePrepared(
-        entry,
-        states.prepareAbortOrCommit(entry.transaction, end, timers.now),
-        respondWith,
-      );
-      return;
-    }
-    entry.hasPendingTransition = true;
-    allocateProducerId((producerId) => {
-      entry.hasPendingTransition = false;
-      if (this.#isClosed) return fail(errorCodes.NOT_COORDINATOR);
-      if (producerId === undefined) return fail(errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
-      this.#writePrepared(
-        entry,
-        states.prepareAbortOrCommit(entry.transaction, end, timers.now, producerId),
-        respondWith,
-      );
-    });
+    if (decision === 'end') this.#endTransaction(entry, end, respondWith);
+    else respondWith(decision.errorCode);
   }
 
   #initProducerId(
@@ -239,7 +219,7 @@ export class TransactionShard implements CoordinatorShard {
       this.#write(entry, next, respondWith);
       return;
     }
-    this.#writePrepared(entry, states.prepareFenceProducer(transaction, now), (errorCode) =>
+    this.#fenceProducer(entry, (errorCode) =>
       respondWith(errorCode === errorCodes.NONE ? errorCodes.CONCURRENT_TRANSACTIONS : errorCode),
     );
   }
@@ -255,10 +235,31 @@ export class TransactionShard implements CoordinatorShard {
       : errorCodes.NONE;
   }
 
-  #writePrepared(entry: TransactionEntry, next: Transaction, respond: ErrorCallback): void {
-    this.#write(entry, next, (errorCode) => {
-      respond(errorCode);
-      if (entry.transaction === next) this.#sendMarkers(entry);
+  #fenceProducer(entry: TransactionEntry, respond: ErrorCallback): void {
+    const version = this.#options.getTransactionVersion();
+    this.#endTransaction(entry, { isCommit: false, version, fencesProducer: true }, respond);
+  }
+
+  /** Writes the PrepareCommit or PrepareAbort state, and then sends the markers. */
+  #endTransaction(entry: TransactionEntry, outcome: states.TransactionOutcome, respond: ErrorCallback): void {
+    const { timers, allocateProducerId } = this.#options;
+    const prepare = (nextProducerId?: number): void => {
+      const next = states.prepareAbortOrCommit(entry.transaction, outcome, timers.now, nextProducerId);
+      this.#write(entry, next, (errorCode) => {
+        respond(errorCode);
+        if (entry.transaction === next) this.#sendMarkers(entry);
+      });
+    };
+    if (outcome.version < 2 || !states.isEpochExhausted(entry.transaction)) {
+      prepare();
+      return;
+    }
+    entry.hasPendingTransition = true;
+    allocateProducerId((producerId) => {
+      entry.hasPendingTransition = false;
+      if (this.#isClosed) respond(errorCodes.NOT_COORDINATOR);
+      else if (producerId === undefined) respond(errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
+      else prepare(producerId);
     });
   }
 
@@ -309,10 +310,7 @@ export class TransactionShard implements CoordinatorShard {
       if (entry.hasPendingTransition) entry.timer = timers.schedule(timers.now + retryDelayMs, abort);
       else if (hold?.postpones({ deadline: 'transaction', id }, timeoutMs, timers.awakeMs - dueAtMs))
         entry.timer = timers.scheduleExpiry(timers.now + holdCheckIntervalMs, abort);
-      else
-        this.#writePrepared(entry, states.prepareFenceProducer(entry.transaction, timers.now), () =>
-          this.#scheduleTimeout(entry),
-        );
+      else this.#fenceProducer(entry, () => this.#scheduleTimeout(entry));
     };
     entry.timer = timers.scheduleExpiry(timers.now + Math.max(dueAtMs - timers.awakeMs, retryDelayMs), abort);
   }
