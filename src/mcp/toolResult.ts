@@ -1,5 +1,7 @@
 /** Converts the value or error of a tool to an MCP result that is limited in size and marked as untrusted. */
+
 import type { CallToolResult } from '@modelcontextprotocol/server';
+import { formatOffset } from '../base/kafka/formatOffset.ts';
 
 const maxItems = 200;
 const maxTextLength = 4_000;
@@ -27,6 +29,7 @@ function serialize(value: object, scale: number): string {
   const cuts = new Set<string>();
   const limit = (key: string, item: unknown): unknown => {
     if (typeof item === 'bigint') return String(item);
+    if (key === 'committed' && item === Number.POSITIVE_INFINITY) return formatOffset(item);
     if (typeof item === 'string') {
       if (item.length > textLimit) cuts.add(`texts: the first ${textLimit} characters`);
       return cutText(item, textLimit);

@@ -2,6 +2,7 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
+import { formatOffset } from '../../base/kafka/formatOffset.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import { requireDone } from '../../client/actionResult.ts';
@@ -172,7 +173,8 @@ async function resetOffsets(service: ClusterService, request: GroupRequest): Pro
 function previewPartitions({ rows, describeWarning }: ResetPlan): void {
   for (const { topic, partition, from, to, lag, clamped } of rows) {
     const note = clamped ? ' (limited to the available offsets)' : '';
-    printPreview(`${topic}-${partition}: ${from ?? 'none'} -> ${to}${note}, lag ${lag}\n`);
+    const previous = from === undefined ? 'none' : formatOffset(from);
+    printPreview(`${topic}-${partition}: ${previous} -> ${to}${note}, lag ${lag}\n`);
   }
   const endWarning = describeWarning(englishLocalizer);
   if (endWarning !== undefined) printPreview(`${endWarning}\n`);

@@ -1,6 +1,7 @@
 /** The `groups` command: prints the progress of each consumer group, one row per partition. */
 
 import { UsageError } from '../../base/errors.ts';
+import { formatOffset } from '../../base/kafka/formatOffset.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import { toKafkaError } from '../../client/errors.ts';
@@ -70,8 +71,8 @@ function beyondEndWarnings({ groupId, partitions }: GroupDetail): readonly strin
   return partitions
     .filter(({ committed, end }) => committed !== undefined && end !== undefined && committed > end)
     .map(
-      ({ topic, partition, committed, end }) =>
-        `${groupId} committed offset ${committed} of ${topic}-${partition}, which is beyond the end, ${end}: auto.offset.reset determines where its consumers continue`,
+      ({ topic, partition, committed = 0, end }) =>
+        `${groupId} committed offset ${formatOffset(committed)} of ${topic}-${partition}, which is beyond the end, ${end}: auto.offset.reset determines where its consumers continue`,
     );
 }
 

@@ -1,6 +1,7 @@
 /** Shared code of the commands that have subcommands: argument checks and output. */
 
 import { UsageError } from '../../base/errors.ts';
+import { stringifyWithOffsets } from '../../base/kafka/formatOffset.ts';
 import { findSimilarName } from '../../base/text/findSimilarName.ts';
 import { escapeControls, writeStdout, writeStyled } from '../common/output.ts';
 import { connectionOptions } from '../definitions/commandDefinition.ts';
@@ -53,7 +54,9 @@ export async function printResult(
   objects: readonly object[],
   text: string,
 ): Promise<void> {
-  await writeStdout(format === 'json' ? objects.map((item) => `${JSON.stringify(item)}\n`).join('') : text);
+  await writeStdout(
+    format === 'json' ? objects.map((item) => `${stringifyWithOffsets(item)}\n`).join('') : text,
+  );
 }
 
 /** Like `printResult`, for the results of `formatTable`. */

@@ -2,7 +2,9 @@
  * Formats a table. On a terminal, the columns are aligned. In a file or pipe, the fields are separated by
  * tabs and never truncated.
  */
+
 import { styleText } from 'node:util';
+import { formatOffset } from '../../base/kafka/formatOffset.ts';
 import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../../base/text/textWidth.ts';
 import type { TerminalInfo } from './output.ts';
 
@@ -35,9 +37,7 @@ export function formatTable(
   rows: readonly (readonly Cell[])[],
   terminal: TerminalInfo | undefined,
 ): string {
-  const texts = rows.map((row) =>
-    row.map((cell) => (cell === undefined ? '-' : escapeUnprintable(String(cell)))),
-  );
+  const texts = rows.map((row) => row.map(formatCell));
   if (terminal === undefined) return texts.map((row) => `${row.join('\t')}\n`).join('');
   if (rows.length === 0) return '';
   const isNumber = heading.map((_, column) => {
@@ -60,4 +60,9 @@ export function formatTable(
   const title = formatRow(heading);
   const headerLine = terminal.isColoured ? styleText('dim', title, { validateStream: false }) : title;
   return [headerLine, ...texts.map(formatRow), ''].join('\n');
+}
+
+function formatCell(cell: Cell): string {
+  if (cell === undefined) return '-';
+  return cell === Number.POSITIVE_INFINITY ? formatOffset(cell) : escapeUnprintable(String(cell));
 }

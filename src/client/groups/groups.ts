@@ -203,7 +203,7 @@ function subtractOffsets({ start = 0, end, committed }: Pick<GroupPartition, 'st
   if (committed === undefined) return { lag: undefined, removed: 0 };
   const next = Math.max(committed, start);
   const isKnown = end !== undefined && committed <= end;
-  return { lag: isKnown ? Math.max(0, end - next) : undefined, removed: next - committed };
+  return { lag: isKnown ? Math.max(0, end - next) : undefined, removed: Math.max(0, start - committed) };
 }
 
 async function listGroupsOnBroker(

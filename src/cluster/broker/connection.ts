@@ -222,7 +222,7 @@ export class Connection {
       this.#handleRawSaslToken(authenticator, frame, slot);
       return;
     }
-    const reader = new Reader(frame);
+    const reader = Reader.forRequest(frame);
     // The client ID has the same position in every header, so it is readable even if the API is unknown.
     const header = decodeRequestHeader(
       reader,

@@ -14,15 +14,33 @@ export const zeroUuid = 'AAAAAAAAAAAAAAAAAAAAAA';
 const twoTo32 = 2 ** 32;
 const maxStringBytes = 0x7fff;
 const maxInt64Bytes = Buffer.from('7fffffffffffffff', 'hex');
+const minInt64Bytes = Buffer.from('8000000000000000', 'hex');
+
+/**
+ * Returns true if a decoded int64 is exact: a safe integer, Infinity for Long.MAX_VALUE, or -Infinity for
+ * Long.MIN_VALUE. Only a request can contain other values. They are rounded, so a handler may compare them,
+ * but must neither store nor return them.
+ */
+export function isExactInt64(value: number): boolean {
+  return Number.isSafeInteger(value) || Math.abs(value) === Number.POSITIVE_INFINITY;
+}
 
 /** Reads a buffer sequentially. Returned bytes are views of that buffer. */
 export class Reader {
   readonly #buffer: Buffer;
   #position: number;
+  #roundsInt64 = false;
 
   constructor(buffer: Buffer, position = 0) {
     this.#buffer = buffer;
     this.#position = position;
+  }
+
+  /** Returns a reader that accepts every int64, so that a large value affects only its part of a request. */
+  static forRequest(frame: Buffer): Reader {
+    const reader = new Reader(frame);
+    reader.#roundsInt64 = true;
+    return reader;
   }
 
   /** Returns an independent reader at the same position, for lookahead. */
@@ -54,25 +72,20 @@ export class Reader {
     return this.#buffer.readInt32BE(this.#take(4));
   }
 
-  /** Reads an int64. Throws instead of rounding if the value is outside the safe integer range. */
+  /** Throws if the result would not be exact (see `isExactInt64`), unless this is a reader `forRequest`. */
   int64(): number {
     const position = this.#take(8);
-    return checkSafeInteger(
-      this.#buffer.readInt32BE(position) * twoTo32 + this.#buffer.readUInt32BE(position + 4),
-    );
+    const value = this.#buffer.readInt32BE(position) * twoTo32 + this.#buffer.readUInt32BE(position + 4);
+    if (Number.isSafeInteger(value)) return value;
+    const bytes = this.#buffer.subarray(position, position + 8);
+    if (bytes.equals(maxInt64Bytes)) return Number.POSITIVE_INFINITY;
+    if (bytes.equals(minInt64Bytes)) return Number.NEGATIVE_INFINITY;
+    if (this.#roundsInt64) return value;
+    throw new ProtocolError(`${bytes.readBigInt64BE()} is not a safe integer`);
   }
 
   float64(): number {
     return this.#buffer.readDoubleBE(this.#take(8));
-  }
-
-  /** Reads an int64 limit. The maximum int64 value means "no limit" and is returned as Infinity. */
-  limit(): number {
-    const position = this.#position;
-    if (this.remaining < 8 || this.#buffer.compare(maxInt64Bytes, 0, 8, position, position + 8) !== 0)
-      return this.int64();
-    this.#position = position + 8;
-    return Number.POSITIVE_INFINITY;
   }
 
   /** Reads a UUID in Kafka's string form of 22 base64url characters. */
@@ -171,8 +184,14 @@ export class Writer {
     this.#chunk.writeInt32BE(value, position);
   }
 
+  /** Throws if the value is not exact (see `isExactInt64`). */
   int64(value: number): void {
-    const high = Math.floor(checkSafeInteger(value) / twoTo32);
+    if (!Number.isSafeInteger(value)) {
+      if (!isExactInt64(value)) throw new ProtocolError(`${value} is not a safe integer`);
+      this.bytes(value > 0 ? maxInt64Bytes : minInt64Bytes);
+      return;
+    }
+    const high = Math.floor(value / twoTo32);
     const position = this.#reserve(8);
     this.#chunk.writeInt32BE(high, position);
     this.#chunk.writeUInt32BE(value - high * twoTo32, position + 4);
@@ -181,11 +200,6 @@ export class Writer {
   float64(value: number): void {
     const position = this.#reserve(8);
     this.#chunk.writeDoubleBE(value, position);
-  }
-
-  limit(value: number): void {
-    if (value === Number.POSITIVE_INFINITY) this.bytes(maxInt64Bytes);
-    else this.int64(value);
   }
 
   uuid(value: string): void {
@@ -254,11 +268,6 @@ export class Writer {
     this.#flushedBytes += this.#position - this.#start;
     this.#start = this.#position;
   }
-}
-
-function checkSafeInteger(value: number): number {
-  if (!Number.isSafeInteger(value)) throw new ProtocolError(`${value} is not a safe integer`);
-  return value;
 }
 
 function outOfRange(value: number, type: string): ProtocolError {

@@ -30,8 +30,6 @@ export function compile(field: AnyField, version: number, flexible: boolean): Co
       return lengthPrefixed(length, nullable, bytesContent);
     case 'records':
       return lengthPrefixed(length, nullable, recordsContent);
-    case 'int64':
-      return options.default === Number.POSITIVE_INFINITY ? limitCodec : scalars.int64;
     default:
       return scalars[type];
   }
@@ -46,10 +44,6 @@ const scalars: Readonly<Record<ScalarType, Codec>> = {
   uint16: { read: (reader) => reader.uint16(), write: (writer, value) => writer.uint16(value as number) },
   boolean: { read: (reader) => reader.boolean(), write: (writer, value) => writer.boolean(value as boolean) },
   uuid: { read: (reader) => reader.uuid(), write: (writer, value) => writer.uuid(value as string) },
-};
-const limitCodec: Codec = {
-  read: (reader) => reader.limit(),
-  write: (writer, value) => writer.limit(value as number),
 };
 
 /** The encoding of a length prefix. A negative length means null. */

@@ -153,10 +153,11 @@ export function readLastOffset(buffer: Buffer, position: number): number {
 
 /**
  * Returns the base timestamp. Each record stores its timestamp as a delta from this value. If
- * `deleteHorizonBit` is set, the value is also the delete horizon.
+ * `deleteHorizonBit` is set, the value is also the delete horizon. It is rounded beyond 2^53, because a batch
+ * with LogAppendTime retains the producer's value, whatever it is.
  */
 export function readBaseTimestamp(buffer: Buffer, position: number): number {
-  return readInt64(buffer, position + baseTimestampOffset);
+  return readRoundedInt64(buffer, position + baseTimestampOffset);
 }
 
 /**
@@ -174,6 +175,16 @@ export function readMaxTimestamp(buffer: Buffer, position: number): number {
 
 export function readProducerId(buffer: Buffer, position: number): number {
   return readInt64(buffer, position + producerIdOffset);
+}
+
+/** For a batch that is not validated yet. Rounds a value beyond 2^53 instead of throwing. */
+export function peekMaxTimestamp(buffer: Buffer, position: number): number {
+  return readRoundedInt64(buffer, position + maxTimestampOffset);
+}
+
+/** For a batch that is not validated yet. Rounds a value beyond 2^53 instead of throwing. */
+export function peekProducerId(buffer: Buffer, position: number): number {
+  return readRoundedInt64(buffer, position + producerIdOffset);
 }
 
 export function readProducerEpoch(buffer: Buffer, position: number): number {
@@ -251,9 +262,13 @@ export function writeCounts(buffer: Buffer, position: number, lastOffsetDelta: n
 
 /** Reads an int64 as a number. Throws RecordError if the value exceeds 2^53. */
 function readInt64(buffer: Buffer, position: number): number {
-  const high = buffer.readInt32BE(position);
-  if (high < -0x200000 || high > 0x1fffff) throw RecordError.invalid('A 64-bit field exceeds 2^53');
-  return high * 0x100000000 + buffer.readUInt32BE(position + 4);
+  const value = readRoundedInt64(buffer, position);
+  if (Math.abs(value) > Number.MAX_SAFE_INTEGER) throw RecordError.invalid('A 64-bit field exceeds 2^53');
+  return value;
+}
+
+function readRoundedInt64(buffer: Buffer, position: number): number {
+  return buffer.readInt32BE(position) * 0x100000000 + buffer.readUInt32BE(position + 4);
 }
 
 function writeInt64(buffer: Buffer, position: number, value: number): void {

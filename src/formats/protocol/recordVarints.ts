@@ -1,5 +1,5 @@
 /**
- * Reads and writes the zigzag varints inside records. Values are numbers and are exact up to 2^53. Request
+ * Reads and writes the zigzag varints inside records. Values are numbers and are exact below 2^52. Request
  * and response fields use `bytes.ts` instead.
  */
 import { RecordError } from './recordBatch.ts';
@@ -50,7 +50,7 @@ export class VarintReader {
     return value;
   }
 
-  /** Reads a 64-bit zigzag varint. Throws if a JavaScript number cannot represent the value exactly. */
+  /** Reads a 64-bit zigzag varint. The result is rounded if its magnitude is 2^52 or more. */
   varlong(): number {
     // Most lengths and deltas have one or two bytes, which need no floating-point arithmetic.
     const first = this.#position < this.#end ? (this.#buffer[this.#position] as number) : 128;
@@ -71,7 +71,6 @@ export class VarintReader {
       const byte = this.#position < this.#end ? this.#buffer[this.#position++] : undefined;
       if (byte === undefined) throw RecordError.invalid('Record ends inside a varint');
       value += (byte & 127) * scale;
-      if (value > Number.MAX_SAFE_INTEGER) throw RecordError.invalid('Varint exceeds 2^53');
       if (byte < 128) return (first & 1) === 0 ? value / 2 : -(value + 1) / 2;
       scale *= 128;
     }

@@ -143,13 +143,31 @@ const minRecordBytes = 7;
  * @param compression required for compressed batches
  * @param maxBytes the limit for the uncompressed size
  * @param filter skips records before any memory is allocated for them
- * @throws RecordError if the input is malformed or cannot be decompressed
+ * @throws RecordError if the input is malformed or cannot be decompressed, or a timestamp exceeds 2^53
  */
-export function* decodeRecords(
+export function decodeRecords(
   batch: Buffer,
   compression?: Compression,
   maxBytes = defaultMaxBytes,
   filter?: RecordFilter,
+): Generator<DecodedRecord, void, undefined> {
+  return generateRecords(batch, compression, maxBytes, filter, false);
+}
+
+/** Like `decodeRecords`, for a batch that is not validated yet. Rounds a timestamp beyond 2^53. */
+export function peekRecords(
+  batch: Buffer,
+  compression?: Compression,
+): Generator<DecodedRecord, void, undefined> {
+  return generateRecords(batch, compression, defaultMaxBytes, undefined, true);
+}
+
+function* generateRecords(
+  batch: Buffer,
+  compression: Compression | undefined,
+  maxBytes: number,
+  filter: RecordFilter | undefined,
+  allowsRounding: boolean,
 ): Generator<DecodedRecord, void, undefined> {
   const size = batchSizeAt(batch, 0);
   if (size === 0) throw RecordError.corrupt('Record batch is truncated');
@@ -172,14 +190,25 @@ export function* decodeRecords(
   for (let index = 0; index < count; index++) {
     if (test !== undefined && skipIfRejected(reader, test)) continue;
     const record = decodeRecord(reader, baseOffset, baseTimestamp, appendTime, previousHeaders);
+    if (appendTime === undefined && !allowsRounding && !isExactTimestamp(record.timestamp, baseTimestamp))
+      throw RecordError.invalid(`Record at offset ${record.offset} has a timestamp that is too large`);
     previousHeaders = record.headers;
     yield record;
   }
   if (reader.remaining > 0) throw RecordError.invalid(`${reader.remaining} bytes follow the last record`);
 }
 
+/** Checks the timestamp, its base and its delta. A varint stores twice the delta. */
+function isExactTimestamp(timestamp: number, baseTimestamp: number): boolean {
+  const delta = timestamp - baseTimestamp;
+  return (
+    Math.max(Math.abs(timestamp), Math.abs(baseTimestamp), 2 * Math.abs(delta)) <= Number.MAX_SAFE_INTEGER
+  );
+}
+
 /**
- * Returns the largest create time of the records in the batch at `position`, or -1 if they have none.
+ * Returns the largest create time of the records in the batch at `position`, or -1 if they have none. It is
+ * rounded if it or the base timestamp exceeds 2^53.
  * @throws RecordError if the input is malformed or cannot be decompressed
  */
 export function scanMaxTimestamp(bytes: Buffer, position: number, compression?: Compression): number {
@@ -195,7 +224,7 @@ export function scanMaxTimestamp(bytes: Buffer, position: number, compression?: 
     maxDelta = scanMaxTimestampDelta(records, 0, records.length);
   }
   const maxTimestamp = readBaseTimestamp(bytes, position) + maxDelta;
-  if (!Number.isSafeInteger(maxTimestamp)) throw RecordError.invalid('Record batch has no valid timestamp');
+  if (!Number.isFinite(maxTimestamp)) throw RecordError.invalid('Record batch has no valid timestamp');
   return Math.max(maxTimestamp, noTimestamp);
 }
 

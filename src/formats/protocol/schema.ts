@@ -97,10 +97,7 @@ const variableLength =
 export const int8 = scalar<number>('int8');
 export const int16 = scalar<number>('int16');
 export const int32 = scalar<number>('int32');
-/**
- * Decodes to a safe integer. In a field whose default is Infinity, Infinity represents Kafka's
- * Long.MAX_VALUE.
- */
+/** Infinity represents Kafka's Long.MAX_VALUE. `isExactInt64` describes the values beyond 2^53. */
 export const int64 = scalar<number>('int64');
 export const float64 = scalar<number>('float64');
 export const uint16 = scalar<number>('uint16');

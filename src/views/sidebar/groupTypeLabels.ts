@@ -4,6 +4,7 @@
  */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { formatOffset } from '../../base/kafka/formatOffset.ts';
 import { isPracticeClientId } from '../../base/kafka/practiceClientId.ts';
 import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
 import { isRemovable } from '../../client/groups/members.ts';
@@ -67,7 +68,9 @@ export function positionText(
       ? l10n.t('no start offset')
       : l10n.t('start offset {0}', String(startOffset));
   }
-  return committed === undefined ? l10n.t('no committed offset') : l10n.t('committed {0}', String(committed));
+  return committed === undefined
+    ? l10n.t('no committed offset')
+    : l10n.t('committed {0}', formatOffset(committed));
 }
 
 /** In a share group, one partition can be assigned to several members. */

@@ -4,6 +4,7 @@
  */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { formatOffset } from '../../base/kafka/formatOffset.ts';
 import { roundedAgeText } from '../../base/time/duration.ts';
 import type { PartialProgress } from '../../client/groups/groupsOfTopic.ts';
 import type { GroupPartition } from '../../client/model.ts';
@@ -157,11 +158,11 @@ function explainOffsetsOutsideLog(
   const lines = partitions
     .filter(isBeyondEnd)
     .slice(0, maxListedPartitions)
-    .map(({ partition, committed, end }) =>
+    .map(({ partition, committed = 0, end }) =>
       l10n.t(
         'Partition {0}: committed offset {1} is beyond the end, {2}.',
         partition,
-        String(committed),
+        formatOffset(committed),
         String(end),
       ),
     );

@@ -191,6 +191,30 @@ describe('the command line', () => {
     assert.match(stderr, /committed offset 500 of \S+-0, which is beyond the end, 10: auto\.offset\.reset/);
   });
 
+  it('prints a committed offset of Long.MAX_VALUE exactly, and resets it', async () => {
+    const topic = await createTestTopic(clean, client, 1);
+    const group = `${topic}-readers`;
+    await client.admin.alterGroupOffsets(group, [{ topic, partition: 0, offset: Number.POSITIVE_INFINITY }]);
+    const text = await run(['groups', group]);
+    assert.match(text.stdout, /\t0\t9223372036854775807\t0\t-\t0\t-\n$/);
+    assert.match(text.stderr, /committed offset 9223372036854775807 of/);
+    const json = await run(['groups', group, '--format', 'json']);
+    assert.match(json.stdout, /"committed":9223372036854775807,"end":0,"lag":null,"removed":0/);
+    const reset = await run([
+      'group',
+      'reset',
+      group,
+      '--topic',
+      topic,
+      '--to',
+      'latest',
+      '--yes',
+      '--format',
+      'json',
+    ]);
+    assert.match(reset.stdout, /"from":9223372036854775807,"to":0/);
+  });
+
   it('prints an error, and exits with 2 for invalid input and with 3 for an unreachable cluster', async () => {
     const missingTopic = await run(['read', 'no-such-topic']);
     assert.deepEqual([missingTopic.code, missingTopic.stderr], [2, 'eddy: topic not found: no-such-topic\n']);

@@ -26,6 +26,16 @@ const closeTimeoutMs = 60_000;
 /** The fields that ApiVersions requires from version 3 on. */
 export const software = { clientSoftwareName: 'conformance', clientSoftwareVersion: '1.0' };
 
+/** See `RawConnection.substituteInt64`. */
+export const int64Placeholder = 0x1a2b_3c4d_5e6f;
+
+function replacePlaceholders(frame: Buffer, value: bigint): void {
+  const placeholder = Buffer.alloc(8);
+  placeholder.writeBigInt64BE(BigInt(int64Placeholder));
+  for (let index = frame.indexOf(placeholder); index >= 0; index = frame.indexOf(placeholder, index + 8))
+    frame.writeBigInt64BE(value, index);
+}
+
 /** Connects to the broker at the given index of the bootstrap list, which is sorted by node ID. */
 export async function connectRaw(clean: CleanUp, broker = 0): Promise<RawConnection> {
   const address = bootstrapServers()[broker];
@@ -58,6 +68,7 @@ export class RawConnection {
   #wake: (() => void) | undefined;
   #ended = false;
   #correlationId = 0;
+  #substitute: bigint | undefined;
 
   constructor(socket: Socket) {
     this.socket = socket;
@@ -96,7 +107,9 @@ export class RawConnection {
     this.#correlationId += 1;
     const correlationId = this.#correlationId;
     const header = { correlationId, clientId: 'conformance' };
-    this.socket.write(Buffer.concat(encodeRequestFrame(api, version, header, body)));
+    const request = Buffer.concat(encodeRequestFrame(api, version, header, body));
+    if (this.#substitute !== undefined) replacePlaceholders(request, this.#substitute);
+    this.socket.write(request);
     return async () => {
       const frame = await this.nextFrame(`${api.name} v${version}`);
       const reader = new Reader(frame);
@@ -105,6 +118,14 @@ export class RawConnection {
       assert.equal(reader.remaining, 0, `bytes follow the response of ${api.name} v${version}`);
       return response;
     };
+  }
+
+  /**
+   * Makes all later requests contain `value` wherever their body has `int64Placeholder`. A number cannot
+   * represent every 64-bit value.
+   */
+  substituteInt64(value: bigint): void {
+    this.#substitute = value;
   }
 
   /** Writes raw bytes. */

@@ -199,6 +199,7 @@ export class FetchRead {
     const { fetchOffset, logStartOffset } = fetched.request;
     if (fetchOffset > partition.log.logEndOffset) return;
     const { replicaId, replicaEpoch } = this.#session;
+    if (Math.max(-fetchOffset, Math.abs(logStartOffset), replicaEpoch) > Number.MAX_SAFE_INTEGER) return;
     partition.recordFollowerFetch(replicaId, replicaEpoch, fetchOffset, logStartOffset);
   }
 

@@ -10,12 +10,12 @@ import type { Fault } from '../../../formats/faults/fault.ts';
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import { produceApi } from '../../../formats/protocol/messages/produce.ts';
 import {
+  batchHeaderSize,
   compressionMask,
-  hasBatchAt,
   isTransactional,
+  peekProducerId,
   readAttributes,
   readProducerEpoch,
-  readProducerId,
 } from '../../../formats/protocol/recordBatch.ts';
 import type { Decoded, Encodable } from '../../../formats/protocol/schema.ts';
 import type { Broker } from '../broker.ts';
@@ -149,14 +149,14 @@ function toTransactionalWrite(
   if (transactionalId === null) return undefined;
   const batches = topicData.flatMap(({ name, topicId, partitionData }) =>
     partitionData.flatMap(({ index, records }) =>
-      records !== null && hasBatchAt(records, 0) && isTransactional(records, 0)
+      records !== null && records.length >= batchHeaderSize && isTransactional(records, 0)
         ? [{ name, topicId, index, records }]
         : [],
     ),
   );
   const [first] = batches;
   if (first === undefined) return undefined;
-  const producerId = readProducerId(first.records, 0);
+  const producerId = peekProducerId(first.records, 0);
   const producerEpoch = readProducerEpoch(first.records, 0);
   const partitions = (): readonly Partition[] =>
     batches.flatMap(({ name, topicId, index }) => {
@@ -241,7 +241,7 @@ function append(
 
 /** Checks only the first batch, because the log rejects a produce with more than one batch per partition. */
 function isZstd(records: Buffer): boolean {
-  return hasBatchAt(records, 0) && (readAttributes(records, 0) & compressionMask) === zstdCodec;
+  return records.length >= batchHeaderSize && (readAttributes(records, 0) & compressionMask) === zstdCodec;
 }
 
 function delayedProduce(statuses: readonly PartitionStatus[], sendResponse: () => void): DelayedOperation {

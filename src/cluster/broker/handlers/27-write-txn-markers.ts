@@ -3,7 +3,7 @@
  * node leads. The response is sent when all in-sync replicas have the markers.
  */
 
-import { zeroUuid } from '../../../formats/protocol/bytes.ts';
+import { isExactInt64, zeroUuid } from '../../../formats/protocol/bytes.ts';
 import { encodeEndTransactionMarker } from '../../../formats/protocol/controlRecords.ts';
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import { writeTxnMarkersApi } from '../../../formats/protocol/messages/writeTxnMarkers.ts';
@@ -40,7 +40,7 @@ export const writeTxnMarkers = handler({
       if (remaining === 0) respond({ markers });
     };
     const markers = request.markers.map((marker) => ({
-      producerId: marker.producerId,
+      producerId: toResponseProducerId(marker.producerId),
       topics: marker.topics.map(({ name, partitionIndexes }) => ({
         name,
         partitions: partitionIndexes.map((partitionIndex): PartitionResult => {
@@ -58,7 +58,7 @@ export const writeTxnMarkers = handler({
   },
   failed: ({ markers }, errorCode) => ({
     markers: markers.map(({ producerId, topics }) => ({
-      producerId,
+      producerId: toResponseProducerId(producerId),
       topics: topics.map(({ name, partitionIndexes }) => ({
         name,
         partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex, errorCode })),
@@ -66,6 +66,10 @@ export const writeTxnMarkers = handler({
     })),
   }),
 });
+
+function toResponseProducerId(producerId: number): number {
+  return isExactInt64(producerId) ? producerId : -1;
+}
 
 function writeMarker(
   broker: Broker,
@@ -78,6 +82,10 @@ function writeMarker(
   const { partition, error } = findLeaderPartition(broker, topic, zeroUuid, index);
   if (partition === undefined) {
     done(error);
+    return;
+  }
+  if (!Number.isSafeInteger(marker.producerId)) {
+    done(errorCodes.UNKNOWN_PRODUCER_ID);
     return;
   }
   const { timers, transactionalWrites } = broker;

@@ -12,11 +12,11 @@ import {
   crcStart,
   isLogAppendTime,
   noTimestamp,
+  peekMaxTimestamp,
   RecordError,
   readBaseTimestamp,
   readBatchSize,
   readCompressionCodec,
-  readMaxTimestamp,
   readRecordCount,
   writeCrc,
   writeMaxTimestamp,
@@ -32,7 +32,7 @@ export function computeMaxTimestamp(
   position: number,
   compression: Compression | undefined,
 ): number {
-  const declared = readMaxTimestamp(bytes, position);
+  const declared = peekMaxTimestamp(bytes, position);
   // A batch that compaction has emptied retains the timestamp of its former records.
   if (isLogAppendTime(bytes, position) || readRecordCount(bytes, position) === 0) return declared;
   try {
@@ -46,9 +46,12 @@ export function computeMaxTimestamp(
   }
 }
 
-/** Updates the header and its CRC in place, if the value differs. The old CRC must have been verified. */
+/**
+ * Updates the header and its CRC in place, if the value differs and is exact. The old CRC must have been
+ * verified.
+ */
 export function setMaxTimestamp(bytes: Buffer, position: number, maxTimestamp: number): void {
-  if (readMaxTimestamp(bytes, position) === maxTimestamp) return;
+  if (peekMaxTimestamp(bytes, position) === maxTimestamp || !Number.isSafeInteger(maxTimestamp)) return;
   writeMaxTimestamp(bytes, position, maxTimestamp);
   writeCrc(bytes, position, crc32c(bytes, position + crcStart, position + readBatchSize(bytes, position)));
 }

@@ -20,12 +20,13 @@ import {
   readBaseTimestamp,
   readCompressionCodec,
   readCrc,
+  readDeleteHorizon,
   readLastOffsetDelta,
   readMagic,
   readProducerId,
   readRecordCount,
 } from '../../../formats/protocol/recordBatch.ts';
-import { type DecodedRecord, decodeRecords } from '../../../formats/protocol/records.ts';
+import { type DecodedRecord, peekRecords } from '../../../formats/protocol/records.ts';
 import type { LogConfig } from './logConfig.ts';
 import { computeMaxTimestamp } from './maxTimestamp.ts';
 
@@ -50,6 +51,8 @@ export interface AppendRejection {
 
 interface RecordRules {
   readonly requiresKey: boolean;
+  /** False if the log append time replaces the timestamps. */
+  readonly storesCreateTimes: boolean;
   readonly minTimestamp: number;
   readonly maxTimestamp: number;
 }
@@ -138,6 +141,8 @@ function validateClientBatch(records: Buffer, position: number): AppendRejection
   if (readProducerId(records, position) >= 0 && readBaseSequence(records, position) < 0) {
     return invalidRecord('A batch with a producer id must have a sequence number');
   }
+  if (!Number.isSafeInteger(readDeleteHorizon(records, position) ?? 0))
+    return invalidRecord('The delete horizon exceeds 2^53');
   const codec = readCompressionCodec(records, position);
   if (codec !== 0 && compressionCodec(codec) === undefined) {
     return { error: errorCodes.UNSUPPORTED_COMPRESSION_TYPE, message: `Unknown compression codec ${codec}` };
@@ -163,11 +168,13 @@ function validateContents(
   newest: number,
   { config, now, compression }: ValidationContext,
 ): AppendRejection | undefined {
-  const hasCreateTimes = config.messageTimestampType === 'CreateTime' && newest !== noTimestamp;
+  const storesCreateTimes = config.messageTimestampType === 'CreateTime';
+  const hasCreateTimes = storesCreateTimes && newest !== noTimestamp;
   if (!hasCreateTimes && isLogAppendTime(records, position))
     return invalidTimestamp('Producers must not set the timestamp type to LogAppendTime');
   const rules: RecordRules = {
     requiresKey: config.cleanupPolicy.includes('compact'),
+    storesCreateTimes,
     minTimestamp: hasCreateTimes ? now - config.messageTimestampBeforeMaxMs : Number.NEGATIVE_INFINITY,
     maxTimestamp: hasCreateTimes ? now + config.messageTimestampAfterMaxMs : Number.POSITIVE_INFINITY,
   };
@@ -177,7 +184,7 @@ function validateContents(
   const needsRecords = rules.requiresKey || rules.minTimestamp > 0 || headerError !== undefined;
   const canDecode = readCompressionCodec(records, position) === 0 || compression !== undefined;
   if (needsRecords && canDecode && !isControl(records, position)) {
-    const rejection = validateEachRecord(decodeRecords(batchView(records, position), compression), rules);
+    const rejection = validateEachRecord(peekRecords(batchView(records, position), compression), rules);
     if (rejection !== undefined) return rejection;
   }
   return headerError === undefined ? undefined : invalidTimestamp(headerError);
@@ -206,7 +213,10 @@ function validateEachRecord(
   return { ...invalidRecord(message), recordErrors };
 }
 
-function checkTimestamp(timestamp: number, { minTimestamp, maxTimestamp }: RecordRules): string | undefined {
+function checkTimestamp(timestamp: number, rules: RecordRules): string | undefined {
+  const { storesCreateTimes, minTimestamp, maxTimestamp } = rules;
+  if (storesCreateTimes && Math.abs(timestamp) > Number.MAX_SAFE_INTEGER)
+    return 'Timestamp is out of range: it exceeds 2^53. Timestamps must be in milliseconds, not nanoseconds';
   if (timestamp === noTimestamp || (timestamp >= minTimestamp && timestamp <= maxTimestamp)) return undefined;
   return `Timestamp ${timestamp} is out of range [${minTimestamp}, ${maxTimestamp}]`;
 }

@@ -1,5 +1,6 @@
 /** Turns the status and the fact of a group's progress into text. */
 
+import { formatOffset } from '../../../base/kafka/formatOffset.ts';
 import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import { roundedAgeText } from '../../../base/time/duration.ts';
@@ -146,7 +147,11 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
         l10n.count(fact.count),
       );
     case 'beyondEnd':
-      return l10n.t('Has committed offset {0}, but the partition ends at {1}.', fact.committed, fact.end);
+      return l10n.t(
+        'Has committed offset {0}, but the partition ends at {1}.',
+        formatOffset(fact.committed),
+        fact.end,
+      );
     default:
       return describeMembers(fact, l10n);
   }

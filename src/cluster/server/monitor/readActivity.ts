@@ -15,9 +15,9 @@ import { syncGroupApi } from '../../../formats/protocol/messages/syncGroup.ts';
 import { txnOffsetCommitApi } from '../../../formats/protocol/messages/txnOffsetCommit.ts';
 import {
   batchHeaderSize,
+  peekProducerId,
   readBatchSize,
   readLastOffset,
-  readProducerId,
   readRecordCount,
 } from '../../../formats/protocol/recordBatch.ts';
 import type { Decoded, Encodable } from '../../../formats/protocol/schema.ts';
@@ -66,7 +66,7 @@ export function readRequest(request: ClientRequest, client: ObservedClient, sink
       for (const { index: partition, records } of partitionData) {
         if (records === null || records.length < batchHeaderSize) continue;
         const messageCount = readRecordCount(records, 0);
-        const producerId = readProducerId(records, 0);
+        const producerId = peekProducerId(records, 0);
         const sizeBytes = records.length;
         sink.emit({
           type: 'batchSent',

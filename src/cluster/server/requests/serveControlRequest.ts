@@ -2,6 +2,7 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { errorMessage, errorStack } from '../../../base/errors.ts';
+import { stringifyWithOffsets } from '../../../base/kafka/formatOffset.ts';
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import { isControlQuery } from '../../../formats/protocol/messages/eddyControl.ts';
 import type { EddyControlRequest, EddyControlResponse } from '../../broker/handlers/eddyControl.ts';
@@ -30,7 +31,11 @@ export async function serveControlRequest(
     const change = isControlQuery(request.type) ? undefined : host.applyChange?.(request);
     const response = await (change ?? handleClusterRequest(server, request));
     const result = response.type === 'status' ? { ...response, origin: host.origin } : response;
-    return { errorCode: errorCodes.NONE, errorMessage: null, result: Buffer.from(JSON.stringify(result)) };
+    return {
+      errorCode: errorCodes.NONE,
+      errorMessage: null,
+      result: Buffer.from(stringifyWithOffsets(result)),
+    };
   } catch (error) {
     if (error instanceof RangeError || error instanceof PortUnavailableError)
       return toErrorResponse(errorCodes.INVALID_REQUEST, error.message);

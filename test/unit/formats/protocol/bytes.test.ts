@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
-import { ProtocolError, Reader, Writer } from '../../../../src/formats/protocol/bytes.ts';
+import { isExactInt64, ProtocolError, Reader, Writer } from '../../../../src/formats/protocol/bytes.ts';
 
 const readerFromHex = (hex: string): Reader => new Reader(Buffer.from(hex.replaceAll(' ', ''), 'hex'));
 const writeToHex = (write: (writer: Writer) => void): string => {
@@ -17,14 +17,31 @@ describe('Reader', () => {
     assert.equal(readerFromHex('ffffffffffffffff').int64(), -1);
     assertProtocolError(() => readerFromHex('0020000000000000').int64());
     assertProtocolError(() => readerFromHex('ffe0000000000000').int64());
-    assertProtocolError(() => readerFromHex('7fffffffffffffff').int64());
+    assert.throws(() => readerFromHex('7ffffffffffffffe').int64(), /9223372036854775806 is not a safe/);
   });
 
-  it('reads Long.MAX_VALUE as Infinity only where that means "no limit"', () => {
-    assert.equal(readerFromHex('7fffffffffffffff').limit(), Number.POSITIVE_INFINITY);
-    assert.equal(readerFromHex('0000000000000007').limit(), 7);
-    assertProtocolError(() => readerFromHex('7ffffffffffffffe').limit());
-    assertProtocolError(() => readerFromHex('7fffffffffffff').limit());
+  it('reads Long.MAX_VALUE and Long.MIN_VALUE as infinities', () => {
+    assert.equal(readerFromHex('7fffffffffffffff').int64(), Number.POSITIVE_INFINITY);
+    assert.equal(readerFromHex('8000000000000000').int64(), Number.NEGATIVE_INFINITY);
+    assertProtocolError(() => readerFromHex('7fffffffffffff').int64());
+  });
+
+  it('reads every 64-bit integer of a request, and writes it back exactly or not at all', async () => {
+    const nearLimit = fc
+      .tuple(fc.constantFrom(-(2n ** 53n), 2n ** 53n), fc.bigInt(-2n, 2n))
+      .map(([limit, distance]) => limit + distance);
+    await fc.assert(
+      fc.property(fc.oneof(fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n), nearLimit), (sent) => {
+        const bytes = Buffer.alloc(8);
+        bytes.writeBigInt64BE(sent);
+        const value = Reader.forRequest(bytes).int64();
+        const write = (): string => writeToHex((writer) => writer.int64(value));
+        assert.equal(value > 0, sent > 0n);
+        if (isExactInt64(value)) assert.equal(write(), bytes.toString('hex'));
+        else assertProtocolError(write);
+      }),
+      { seed: 1, numRuns: 300 },
+    );
   });
 
   it('rejects varints longer than 32 bits', () => {
@@ -72,7 +89,7 @@ describe('Writer', () => {
     for (const value of [-1, 0x10000]) assertProtocolError(() => new Writer().uint16(value));
     for (const value of [2 ** 31, -(2 ** 31) - 1, Number.NaN])
       assertProtocolError(() => new Writer().int32(value));
-    for (const value of [2 ** 53, 0.5, Number.POSITIVE_INFINITY])
+    for (const value of [2 ** 53, 2 ** 63, 0.5, Number.NaN])
       assertProtocolError(() => new Writer().int64(value));
     for (const value of [-1, 2 ** 32]) assertProtocolError(() => new Writer().unsignedVarint(value));
     for (const value of ['', 'AAAA', 'A'.repeat(23), '!'.repeat(22)])
@@ -90,8 +107,12 @@ describe('Writer', () => {
       '0000010000000001',
     );
     assert.equal(
-      writeToHex((writer) => writer.limit(Number.POSITIVE_INFINITY)),
+      writeToHex((writer) => writer.int64(Number.POSITIVE_INFINITY)),
       '7fffffffffffffff',
+    );
+    assert.equal(
+      writeToHex((writer) => writer.int64(Number.NEGATIVE_INFINITY)),
+      '8000000000000000',
     );
     assert.equal(
       writeToHex((writer) => writer.unsignedVarint(300)),

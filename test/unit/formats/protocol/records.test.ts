@@ -240,6 +240,7 @@ describe('malformed records', () => {
     ['two billion records', 87, (batch) => batch.writeInt32BE(0x7fffffff, 57)],
     ['a negative count', 87, (batch) => batch.writeInt32BE(-1, 57)],
     ['a record count that is too low', 87, (batch) => batch.writeInt32BE(2, 57)],
+    ['a base timestamp beyond 2^53', 87, (batch) => batch.writeInt32BE(0x7fffffff, 27)],
     ['a base offset beyond 2^53', 87, (batch) => batch.writeInt32BE(0x7fffffff, 0)],
     ['an unknown codec', 87, (batch) => batch.writeInt16BE(7, 21)],
     ['compression without an available codec', 87, (batch) => batch.writeInt16BE(1, 21)],

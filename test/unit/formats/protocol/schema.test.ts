@@ -187,16 +187,10 @@ describe('types', () => {
     assert.deepEqual(decoded, { ...value, id: zeroUuid, short: 'c' });
   });
 
-  it('map Infinity to Long.MAX_VALUE only if it is the default', () => {
+  it('map Infinity to Long.MAX_VALUE', () => {
     const limits = declare(struct({ upTo: int64({ default: Number.POSITIVE_INFINITY }) }));
     assert.equal(hex(encodeMessage(limits, 0, {})), '7fffffffffffffff');
     assert.equal(decodeMessage(limits, 0, unhex('7fffffffffffffff')).upTo, Number.POSITIVE_INFINITY);
-    const offsets = declare(struct({ offset: int64() }));
-    assertProtocolError(
-      () => encodeMessage(offsets, 0, { offset: Number.POSITIVE_INFINITY }),
-      /not a safe integer/,
-    );
-    assertProtocolError(() => decodeMessage(offsets, 0, unhex('7fffffffffffffff')), /not a safe integer/);
   });
 
   it('reject missing and mistyped fields at compile time', () => {

@@ -2,6 +2,7 @@
  * The restore progress that a member reports for its tasks. The assignor prefers the member whose state is
  * most up to date.
  */
+import { isExactInt64 } from '../../../../formats/protocol/bytes.ts';
 import { errorCodes } from '../../../../formats/protocol/errors.ts';
 import { ApiError } from '../../controller/apiError.ts';
 import { partitionKey } from '../../partitionKey.ts';
@@ -22,7 +23,7 @@ export const noTaskOffsets: TaskOffsets = { current: new Map(), end: new Map() }
 
 /**
  * Applies the offsets of a heartbeat. A null list means no change.
- * @throws INVALID_REQUEST if a task appears twice
+ * @throws INVALID_REQUEST if a task appears twice, or an offset cannot be stored exactly
  */
 export function updateTaskOffsets(
   previous: TaskOffsets,
@@ -41,6 +42,11 @@ function byTask(offsets: readonly TaskOffset[]): ReadonlyMap<string, TaskOffset>
       const message = `Task offsets contain a duplicate entry for subtopology ${subtopologyId} and partition ${partition}.`;
       throw new ApiError(errorCodes.INVALID_REQUEST, message);
     }
+    if (!isExactInt64(offset.offset))
+      throw new ApiError(
+        errorCodes.INVALID_REQUEST,
+        `The offset of task ${subtopologyId}_${partition} exceeds 2^53.`,
+      );
     indexed.set(task, offset);
   }
   return new Map([...indexed].sort(([a], [b]) => (a < b ? -1 : 1)));

@@ -77,6 +77,7 @@ export class ShareCoordinatorShard implements CoordinatorShard {
   ): void {
     this.#catchErrors(done, () => {
       this.#validateRequest(id, { stateEpoch });
+      checkOffsets(startOffset);
       const current = this.#find(id);
       const state = {
         snapshotEpoch: (current?.snapshotEpoch ?? -1) + 1,
@@ -97,6 +98,8 @@ export class ShareCoordinatorShard implements CoordinatorShard {
   ): void {
     this.#catchErrors(done, () => {
       this.#validateRequest(id, update);
+      checkOffsets(update.startOffset);
+      for (const { firstOffset, lastOffset } of update.stateBatches) checkOffsets(firstOffset, lastOffset);
       const current = this.#requireState(id, 'Write');
       const next = applyStateUpdate(current, update);
       this.#write(id, next, updateRecord(id, current.snapshotEpoch, update), done);
@@ -246,4 +249,10 @@ export class ShareCoordinatorShard implements CoordinatorShard {
 function reportAppendResult(appendError: number, done: ShareStateCallback): void {
   const code = toCoordinatorError(appendError);
   done(code, getErrorMessage(code));
+}
+
+/** @throws OFFSET_OUT_OF_RANGE for an offset with which a partition leader cannot calculate exactly */
+function checkOffsets(...offsets: readonly number[]): void {
+  if (!offsets.every(Number.isSafeInteger))
+    throw new ApiError(errorCodes.OFFSET_OUT_OF_RANGE, 'The offset exceeds 2^53.');
 }
