@@ -12,7 +12,7 @@ export type Subscription = Pick<HeartbeatRequest, 'subscribedTopicNames' | 'subs
 export class ConsumerMember {
   readonly #coordinator: RawConnection;
   readonly #groupId: string;
-  readonly #memberId = randomUUID();
+  readonly memberId = randomUUID();
   #owned: readonly { readonly topicId: string; readonly partitions: readonly number[] }[] = [];
   epoch = 0;
 
@@ -33,7 +33,7 @@ export class ConsumerMember {
   async heartbeat(fields: Partial<HeartbeatRequest> = {}): Promise<void> {
     const response = await this.#coordinator.request(consumerGroupHeartbeatApi, 1, {
       groupId: this.#groupId,
-      memberId: this.#memberId,
+      memberId: this.memberId,
       memberEpoch: this.epoch,
       topicPartitions: this.#owned,
       ...fields,

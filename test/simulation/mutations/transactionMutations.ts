@@ -59,7 +59,7 @@ export const transactionMutations: readonly Mutation[] = [
   {
     name: 'new coordinator loses the offsets of open transactions',
     file: 'cluster/broker/group/loading.ts',
-    find: 'if (producerId >= 0) shard.transactionalOffsets.add(producerId, record);',
+    find: 'if (producerId >= 0) addTransactionalOffset(shard, producerId, record);',
     replace: 'if (producerId >= 0) return;',
   },
   {

@@ -61,6 +61,16 @@ const commitTransaction: RunCommand = (scenario, { words: [name = ''] }) => {
   return [errorByCode(send(scenario, client, endTxnApi, { ...identity, committed: true }).errorCode).name];
 };
 
+/** `abort-transaction till` prints the error code of the abort. The producer adopts its new epoch. */
+const abortTransaction: RunCommand = (scenario, { words: [name = ''] }) => {
+  const { client, identity } = getProducer(scenario, name);
+  const response = send(scenario, client, endTxnApi, { ...identity, committed: false });
+  const { errorCode, producerId, producerEpoch } = response;
+  if (errorCode === errorCodes.NONE)
+    scenario.producers.set(name, { client, identity: { ...identity, producerId, producerEpoch } });
+  return [errorByCode(errorCode).name];
+};
+
 /** `close-producer till` closes the producer's connection. Its next request opens a new one. */
 const closeProducer: RunCommand = (scenario, { words: [name = ''] }) => {
   const { client, identity } = getProducer(scenario, name);
@@ -74,6 +84,7 @@ export const transactionCommands: ReadonlyMap<string, RunCommand> = new Map([
   ['add-offsets', addOffsets],
   ['send-offset', sendOffset],
   ['commit-transaction', commitTransaction],
+  ['abort-transaction', abortTransaction],
   ['close-producer', closeProducer],
 ]);
 

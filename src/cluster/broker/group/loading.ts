@@ -29,7 +29,7 @@ export function replayRecord(shard: ShardState, key: Buffer, value: Buffer | nul
   const record = decodeClassicGroupRecord(key, value);
   switch (record.type) {
     case 'offset':
-      if (producerId >= 0) shard.transactionalOffsets.add(producerId, record);
+      if (producerId >= 0) addTransactionalOffset(shard, producerId, record);
       else applyOffset(shard, record.groupId, record.topic, record.partition, record.offset);
       break;
     case 'group':
@@ -67,7 +67,22 @@ export function applyOffset(
   storeOffset(shard, record);
 }
 
+/** Applies a record of an open transaction. Its group exists from now on, even if the transaction aborts. */
+export function addTransactionalOffset(
+  shard: ShardState,
+  producerId: number,
+  record: TransactionalOffset,
+): void {
+  if (record.offset !== null) ensureGroup(shard, record.groupId);
+  shard.transactionalOffsets.add(producerId, record);
+}
+
 /** A commit for an unknown group creates a group without members, which Kafka calls a simple group. */
+function ensureGroup(shard: ShardState, groupId: string): void {
+  if (findGroup(shard, groupId) === undefined)
+    shard.groups.set(groupId, newClassicGroup(groupId, shard.timers.now));
+}
+
 function storeOffset(shard: ShardState, { groupId, topic, partition, offset }: TransactionalOffset): void {
   const stored = offset && skipResetMessages(shard, topic, partition, offset);
   const committed = stored === null || stored.offset < 0 ? undefined : stored.offset;
@@ -76,8 +91,7 @@ function storeOffset(shard: ShardState, { groupId, topic, partition, offset }: T
     shard.offsets.delete(groupId, topic, partition);
     return;
   }
-  if (findGroup(shard, groupId) === undefined)
-    shard.groups.set(groupId, newClassicGroup(groupId, shard.timers.now));
+  ensureGroup(shard, groupId);
   shard.offsets.set(groupId, topic, partition, stored);
 }
 

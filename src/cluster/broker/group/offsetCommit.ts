@@ -2,11 +2,12 @@
  * Handles OffsetCommit, versions 2 to 10. An offset takes effect only after its record is committed to the
  * log. The response is sent at the same time. From v10, topics are identified by ID.
  */
+import { isExactInt64 } from '../../../formats/protocol/bytes.ts';
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import type { ClassicGroup } from './classicGroup.ts';
 import { isWritten, type TransactionalWriter } from './coordinatorLog.ts';
 import { toCoordinatorError } from './errorResponses.ts';
-import { applyOffset } from './loading.ts';
+import { addTransactionalOffset, applyOffset } from './loading.ts';
 import type { OffsetCommitRequest, OffsetCommitResponse, Respond } from './messageTypes.ts';
 import { type CommitValidator, createCommitValidator } from './offsetChecks.ts';
 import { skipResetMessages } from './offsetReset.ts';
@@ -31,9 +32,10 @@ interface Commit {
 }
 
 /**
- * Commits offsets. The result for each partition is NONE, UNKNOWN_TOPIC_ID, UNKNOWN_TOPIC_OR_PARTITION or
- * OFFSET_METADATA_TOO_LARGE. These errors apply to the whole request: UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID,
- * ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS and GROUP_ID_NOT_FOUND.
+ * Commits offsets. The result for each partition is NONE, UNKNOWN_TOPIC_ID, UNKNOWN_TOPIC_OR_PARTITION,
+ * OFFSET_METADATA_TOO_LARGE, or OFFSET_OUT_OF_RANGE for an offset that cannot be stored exactly. These errors
+ * apply to the whole request: UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID, ILLEGAL_GENERATION,
+ * REBALANCE_IN_PROGRESS and GROUP_ID_NOT_FOUND.
  */
 export function commitOffsets(
   shard: ShardState,
@@ -68,7 +70,7 @@ export function commitOffsets(
       shard.offsets.removePending(groupId, topic, partition);
       if (!isWritten(appendError)) continue;
       if (writer === undefined) applyOffset(shard, groupId, topic, partition, offset);
-      else shard.transactionalOffsets.add(writer.producerId, { groupId, topic, partition, offset });
+      else addTransactionalOffset(shard, writer.producerId, { groupId, topic, partition, offset });
     }
     respond(buildResponse(topics, toCoordinatorError(appendError)));
   };
@@ -100,9 +102,11 @@ function checkTopic(
   const name = apiVersion >= 10 ? shard.topics.topicName(topic.topicId) : topic.name;
   const topicId = apiVersion >= 10 ? topic.topicId : shard.topics.topicId(topic.name);
   const { offsetMetadataMaxSize } = shard.configs;
-  const partitionError = ({ partitionIndex, committedMetadata }: RequestedPartition): number => {
+  const partitionError = (requested: RequestedPartition): number => {
+    const { partitionIndex, committedOffset, committedMetadata } = requested;
     if (name === undefined) return errorCodes.UNKNOWN_TOPIC_ID;
     if (!shard.topics.hasPartition(name, partitionIndex)) return errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+    if (!isExactInt64(committedOffset)) return errorCodes.OFFSET_OUT_OF_RANGE;
     const isTooLong = (committedMetadata?.length ?? 0) > offsetMetadataMaxSize;
     return isTooLong ? errorCodes.OFFSET_METADATA_TOO_LARGE : validate({ name, topicId }, partitionIndex);
   };
@@ -130,11 +134,17 @@ function collectCommits(
           leaderEpoch: requested.committedLeaderEpoch,
           metadata: requested.committedMetadata ?? '',
           commitTimestamp: now,
-          expireTimestamp: retentionTimeMs === -1 ? -1 : now + retentionTimeMs,
+          expireTimestamp: getExpireTimestamp(now, retentionTimeMs),
           topicId,
         }),
       })),
   );
+}
+
+function getExpireTimestamp(now: number, retentionTimeMs: number): number {
+  if (retentionTimeMs === -1) return -1;
+  const timestamp = Math.max(0, now + retentionTimeMs);
+  return Number.isSafeInteger(timestamp) ? timestamp : Number.POSITIVE_INFINITY;
 }
 
 /**

@@ -72,7 +72,7 @@ export function deleteOffsetsOfTopic(shard: ShardState, name: string, topicId: s
 
 function validateGroup(group: AnyGroup | undefined, groupId: string): number {
   if (groupId === '') return errorCodes.INVALID_GROUP_ID;
-  if (group === undefined) return errorCodes.GROUP_ID_NOT_FOUND;
+  if (group === undefined || group.kind === 'share') return errorCodes.GROUP_ID_NOT_FOUND;
   const areConsumers = group.kind !== 'classic' || group.usesConsumerProtocol;
   return group.state === 'Empty' || areConsumers ? errorCodes.NONE : errorCodes.NON_EMPTY_GROUP;
 }

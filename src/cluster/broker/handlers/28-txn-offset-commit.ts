@@ -2,6 +2,7 @@
  * TxnOffsetCommit: stores group offsets that take effect when the transaction commits. From v5, the producer
  * does not send AddOffsetsToTxn first (KIP-890).
  */
+import { errorCodes } from '../../../formats/protocol/errors.ts';
 import { txnOffsetCommitApi } from '../../../formats/protocol/messages/txnOffsetCommit.ts';
 import type { Decoded } from '../../../formats/protocol/schema.ts';
 import { coordinatorPartition, offsetsTopicName } from '../group/coordinatorPartition.ts';
@@ -31,6 +32,7 @@ export const txnOffsetCommit = handler({
   handle(broker, request, context, respond) {
     const commit = toOffsetCommit(request);
     const { producerId, producerEpoch, transactionalId, groupId } = request;
+    if (groupId === '') return respond(offsetCommitError(errorCodes.INVALID_GROUP_ID, commit));
     const { shard, error } = broker.groups.find(groupId);
     if (shard === undefined) return respond(offsetCommitError(error, commit));
     const offsets = broker.image.topicsByName.get(offsetsTopicName);

@@ -140,8 +140,8 @@ export function classicHeartbeatToConsumerGroup(
 }
 
 /**
- * Handles LeaveGroup. An administrator can also remove a static member of either protocol by its instance ID
- * alone.
+ * Handles LeaveGroup. An administrator can remove a member of either protocol by its member ID, and a static
+ * member also by its instance ID alone.
  */
 export function leaveConsumerGroup(
   shard: ShardState,
@@ -157,8 +157,7 @@ export function leaveConsumerGroup(
     const member =
       groupInstanceId === null ? group.members.get(memberId) : group.staticMember(groupInstanceId);
     const isFenced = member !== undefined && memberId !== noMemberId && member.memberId !== memberId;
-    const canRemove =
-      member !== undefined && (isClassicMember(member) || memberId === noMemberId) && !isFenced;
+    const canRemove = member !== undefined && !isFenced;
     if (canRemove) removedIds.add(member.memberId);
     const errorCode = isFenced ? errorCodes.FENCED_INSTANCE_ID : errorCodes.UNKNOWN_MEMBER_ID;
     return { memberId, groupInstanceId, errorCode: canRemove ? errorCodes.NONE : errorCode };

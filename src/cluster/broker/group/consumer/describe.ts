@@ -45,8 +45,10 @@ function describeMember(
   member: ConsumerMember,
   topics: TopicDirectory,
 ): DescribedConsumerGroup['members'][number] {
-  const { memberId, metadata, epoch, assigned } = member;
+  const { memberId, metadata, epoch, assigned, pendingRevocation } = member;
   const { instanceId, rackId, clientId, clientHost, subscribedTopicNames, subscribedTopicRegex } = metadata;
+  // A member owns a partition until it has acknowledged the revocation.
+  const owned = [...assigned.keys(), ...pendingRevocation.keys()];
   return {
     memberId,
     instanceId,
@@ -56,7 +58,7 @@ function describeMember(
     clientHost,
     subscribedTopicNames,
     subscribedTopicRegex,
-    assignment: { topicPartitions: groupByNamedTopic(assigned.keys(), topics) },
+    assignment: { topicPartitions: groupByNamedTopic(owned, topics) },
     targetAssignment: { topicPartitions: groupByNamedTopic(group.target(memberId), topics) },
     memberType: isClassicMember(member) ? memberTypes.classic : memberTypes.consumer,
   };
