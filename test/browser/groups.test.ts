@@ -130,17 +130,30 @@ describe('the Groups view', function () {
     assert.deepEqual(await getOffsets('invoices'), [1, 2, 1]);
   });
 
-  it('shows and skips the first message that a crashed consumer has received', async () => {
+  /** Returns the offset of the first message. */
+  async function crashOn(groupId: string, ...values: readonly string[]): Promise<number> {
     const crash = () => Promise.reject(new TypeError('No buyer.'));
-    await startConsumerAtEnd(clean, { brokers, topic, groupId: 'receipts', clientId: 'receipts' }, crash);
-    const [before = 0] = await getOffsets('receipts');
-    await client.produce(['bad', 'good'].map((text) => ({ topic, partition: 0, value: Buffer.from(text) })));
-    await openGroup('receipts');
+    await startConsumerAtEnd(clean, { brokers, topic, groupId, clientId: groupId }, crash);
+    const [before = 0] = await getOffsets(groupId);
+    await client.produce(values.map((text) => ({ topic, partition: 0, value: Buffer.from(text) })));
+    await openGroup(groupId);
+    return before;
+  }
+
+  it('shows and skips the only message that a crashed consumer has received', async () => {
+    const offset = await crashOn('receipts', 'bad');
     await button(page, 'Skip message…').click();
     await dialog(page).getByText('Value: bad').waitFor();
-    await dialog(page).getByText('received other messages').waitFor();
     await button(dialog(page), 'Skip This Message').click();
-    await button(page, `Show the message at offset ${before + 1}`).waitFor();
+    await button(page, 'Skip message…').waitFor({ state: 'detached' });
+    assert.equal((await getOffsets('receipts'))[0], offset + 1);
+  });
+
+  it('names the messages that a crashed consumer has received, and offers no skip', async () => {
+    const offset = await crashOn('vouchers', 'good', 'bad');
+    await page.getByText(`partition 0, offsets ${offset} to ${offset + 1}.`).waitFor();
+    await capture(page, 'groups-suspects');
+    assert.equal(await button(page, 'Skip message…').count(), 0);
   });
 
   it('splits the lag into received and not yet received messages', async () => {

@@ -61,6 +61,7 @@ export function renderSummary(snapshot: GroupTopicSnapshot, input: SummaryInput)
     <p class="group-rates muted">${describeRates(snapshot, numbers)}</p>
     ${listDeadLetters(snapshot).map(renderDeadLetters)}
     <p class="muted">${showsNote ? note : measurements} ${isStatusCurrent ? renderMessageLinks(snapshot, findings) : nothing}</p>
+    ${isStatusCurrent ? renderSuspects(snapshot, findings) : nothing}
     ${renderFindings(findings, { showsFixes: showsAdvice })}
     ${showsAdvice && advice !== '' ? html`<p class="muted advice">${advice}</p>` : nothing}
     ${isStale ? nothing : renderHoldNote(snapshot, showsAdvice)}
@@ -149,6 +150,15 @@ function joinSentences(...sentences: readonly (string | null | undefined)[]): st
 function renderStatusIcon(snapshot: GroupTopicSnapshot): TemplateResult {
   if (showsCheckMark(snapshot, listDeadLetters(snapshot))) return icon('pass', 'ok');
   return snapshot.progress?.isWarning ? icon('warning', 'warn') : icon('circle-large', 'muted');
+}
+
+/** A finding about a message has more evidence, and its own advice. */
+function renderSuspects(
+  { suspectsNote }: GroupTopicSnapshot,
+  findings: readonly FindingRow[],
+): TemplateResult | typeof nothing {
+  if (!suspectsNote || findings.some(({ actions }) => actions.includes('openMessage'))) return nothing;
+  return html`<p class="muted">${suspectsNote}</p>`;
 }
 
 function renderSkipLink(findings: readonly FindingRow[]): TemplateResult | typeof nothing {

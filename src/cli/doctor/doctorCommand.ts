@@ -9,7 +9,11 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
 import { describeDeadLetters } from '../../client/diagnosis/describeDeadLetters.ts';
 import { describeGaps } from '../../client/diagnosis/describeGaps.ts';
-import { describeGroupFacts, describeGroupHolds } from '../../client/diagnosis/describeGroupFacts.ts';
+import {
+  describeGroupFacts,
+  describeGroupHolds,
+  describeGroupSuspects,
+} from '../../client/diagnosis/describeGroupFacts.ts';
 import { describeLateStarts } from '../../client/diagnosis/describeLateStarts.ts';
 import { describeLimits } from '../../client/diagnosis/describeLimits.ts';
 import { describeOfflineTopics } from '../../client/diagnosis/describeOfflineTopics.ts';
@@ -32,7 +36,7 @@ import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts'
 import { parseDurationOption } from '../common/durationOption.ts';
 import { formatFindingText, locateFindings } from '../common/findingText.ts';
 import { parseChoice } from '../common/formats.ts';
-import { describeFindingCommands } from '../common/messageCommands.ts';
+import { describeFindingCommands, describeRangeCommands } from '../common/messageCommands.ts';
 import { openTerminalNames } from '../common/openTerminalNames.ts';
 import { ignoreBrokenPipe, printError, writeStdout } from '../common/output.ts';
 import { readDeadLetterNotes } from '../common/readDeadLetterNotes.ts';
@@ -72,6 +76,10 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
     const groups = await inBackground(() => reader.readProgress());
     const notesByGroup = await readDeadLetterNotes(service, groups);
     for (const fact of describeGroupFacts(groups, englishFormatter, notesByGroup)) printError(fact);
+    const suspects = describeGroupSuspects(groups, report.findings, (ranges) =>
+      describeRangeCommands(ranges, values),
+    );
+    for (const line of suspects) printError(line);
     const ackHints = await listAckHints(groups, () => code.read());
     for (const hint of ackHints) printError(hint);
     for (const fact of describeGroupHolds(groups)) printError(fact);

@@ -4,7 +4,7 @@ import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import { describeNoReaders } from '../../base/kafka/completeness.ts';
 import { escapeUnprintable } from '../../base/text/textWidth.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import type { PartitionOffset, SentRecord } from '../../client/model.ts';
+import type { SentRecord } from '../../client/model.ts';
 import { SentOffsets } from '../../client/produce/send/sentOffsets.ts';
 import { describeInference } from '../../cluster/diagnosis/history/describeDelivery.ts';
 import { describeOutcome } from '../../cluster/diagnosis/history/describeOutcome.ts';
@@ -24,8 +24,9 @@ import {
 import type { MessageProgress, StoppedGroup } from '../../services/outcomes/sendProgress.ts';
 import {
   describeListCommand,
+  describeRangeCommands,
   describeReadCommand,
-  describeStuckCommands,
+  describeSkipCommands,
 } from '../common/messageCommands.ts';
 import { printError, writeStdout } from '../common/output.ts';
 import type { ClusterSelection } from '../common/resolveCluster.ts';
@@ -115,7 +116,11 @@ export class OutcomeReporter {
 
   /** Prints the outcomes, or only the lines that follow the previous text. Returns their whole text. */
   async #print(outcomes: SendOutcomes, previous = ''): Promise<string> {
-    const lines = [...this.#describeGroups(outcomes), ...this.#describeCopies(outcomes)];
+    const lines = [
+      ...this.#describeGroups(outcomes),
+      ...this.#describeCopies(outcomes),
+      ...this.#describeStatedFailures(outcomes),
+    ];
     const text = lines.map((line) => `${escapeUnprintable(line)}\n`).join('');
     clearProgress();
     const added = text.startsWith(previous) ? text.slice(previous.length) : text;
@@ -125,8 +130,9 @@ export class OutcomeReporter {
 
   /** Omits the topics that the outcomes have already named. */
   async #printOutputs(outcomes: SendOutcomes): Promise<void> {
-    const { groups, deadLetter, statedFailure, writtenTopics } = outcomes;
-    const named = [deadLetter, statedFailure, ...groups.map(({ copy }) => copy)].map((copy) => copy?.topic);
+    const { groups, deadLetter, deadLetters = [], statedFailures, writtenTopics } = outcomes;
+    const copies = [deadLetter, ...deadLetters, ...statedFailures, ...groups.map(({ copy }) => copy)];
+    const named = copies.map((copy) => copy?.topic);
     const lines = [...writtenTopics].flatMap(([groupId, topics]) => {
       const others = topics.filter((topic) => !named.includes(topic));
       if (others.length === 0) return [];
@@ -144,7 +150,7 @@ export class OutcomeReporter {
     if (watched.length > 0) {
       this.#printed = this.#print(outcomes);
       printError(
-        `${formatList(watched)} may have committed before the handler ended. Watching ${formatList(failureTopics)} until the next commit, or for up to ${this.#options.timeoutMs / 1_000} s. To shorten that, use --timeout`,
+        `${formatList(watched)} may have committed before the handler ended. Watching ${formatList(failureTopics)} for up to ${this.#options.timeoutMs / 1_000} s. To shorten that, use --timeout`,
       );
       return;
     }
@@ -166,7 +172,7 @@ export class OutcomeReporter {
   }
 
   #describeGroup(progress: MessageProgress, { committedCounts }: SendOutcomes): readonly string[] {
-    const { groupId, copy, blocking, affected = [] } = progress;
+    const { groupId, copy, blocking, affected = [], suspects = [] } = progress;
     const { cluster } = this.#options;
     const { count } = this.#sent;
     const { text, note } = describeMessageProgress(progress, count === 1, (seconds) => `${seconds} s`, l10n);
@@ -182,7 +188,8 @@ export class OutcomeReporter {
       );
     }
     if (affected.length > 1) details.push(describeListCommand(affected, cluster));
-    if (blocking !== undefined) details.push(...describeStuckCommands(groupId, blocking, cluster));
+    if (blocking !== undefined) details.push(...describeSkipCommands(groupId, blocking, cluster));
+    details.push(...describeRangeCommands(suspects, cluster));
     return [`${groupId} ${text}${describeCaveat(progress)}`, ...details.map((detail) => `  ${detail}`)];
   }
 
@@ -198,15 +205,21 @@ export class OutcomeReporter {
     return [`${l10n.count(groups.length)} stopped groups: ${names.join(', ')}`];
   }
 
-  #describeCopies({ deadLetter, deadLetterNote = '', statedFailure }: SendOutcomes): readonly string[] {
-    const describe = (note: string, copy: PartitionOffset): readonly string[] => [
-      note,
-      `  ${describeReadCommand(copy, this.#options.cluster, 'json')}`,
-    ];
-    const lines = deadLetter === undefined ? [] : describe(deadLetterNote, deadLetter);
-    if (statedFailure === undefined) return lines;
-    const note = `Failed: the failure topic ${statedFailure.topic} received a message during the wait.`;
-    return [...lines, ...describe(note, statedFailure)];
+  #describeCopies({ deadLetter, deadLetters, deadLetterNote = '' }: SendOutcomes): readonly string[] {
+    if (deadLetter === undefined) return [];
+    const { cluster } = this.#options;
+    if (deadLetters === undefined)
+      return [deadLetterNote, `  ${describeReadCommand(deadLetter, cluster, 'json')}`];
+    const byTopic = [...Map.groupBy(deadLetters, ({ topic }) => topic).values()];
+    return [deadLetterNote, ...byTopic.map((copies) => `  ${describeListCommand(copies, cluster, 'json')}`)];
+  }
+
+  #describeStatedFailures({ statedFailures }: SendOutcomes): readonly string[] {
+    const { cluster } = this.#options;
+    return [...Map.groupBy(statedFailures, ({ topic }) => topic)].flatMap(([topic, ranges]) => [
+      `Failed: the failure topic ${topic} received a message during the wait.`,
+      ...describeRangeCommands(ranges, cluster, 'json').map((command) => `  ${command}`),
+    ]);
   }
 
   /** Lists the reasons why the outcomes can be incomplete. */

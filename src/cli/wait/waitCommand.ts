@@ -4,7 +4,7 @@ import { UsageError } from '../../base/errors.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
-import { describeGroupFacts } from '../../client/diagnosis/describeGroupFacts.ts';
+import { describeGroupFacts, describeGroupSuspects } from '../../client/diagnosis/describeGroupFacts.ts';
 import { FindingsReader } from '../../client/diagnosis/findingsReader.ts';
 import { waitForCondition } from '../../client/diagnosis/groupCondition.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
@@ -12,7 +12,7 @@ import { describeNote } from '../../cluster/diagnosis/progress/describeProgress.
 import { describeRelatedFindings } from '../../cluster/diagnosis/relatedFindings.ts';
 import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
 import { parseDurationOption } from '../common/durationOption.ts';
-import { describeFindingCommands } from '../common/messageCommands.ts';
+import { describeFindingCommands, describeRangeCommands } from '../common/messageCommands.ts';
 import { printError } from '../common/output.ts';
 import type { ClusterSelection } from '../common/resolveCluster.ts';
 import { suggestGroup } from '../common/suggestGroup.ts';
@@ -52,11 +52,15 @@ async function explainTimeout(
   const progress = (await reader.addProgress([group]))[0]?.progress;
   const note = progress && describeNote(progress, englishFormatter);
   const isRepeated = note !== undefined && obstacle.includes(note);
-  const lines = describeGroupFacts(progress ? [progress] : [], englishFormatter);
+  const measured = progress ? [progress] : [];
+  const lines = describeGroupFacts(measured, englishFormatter);
   const facts = isRepeated ? lines.map((line) => line.replace(` ${note}`, '')) : lines;
   // Only an Eddy cluster has findings without a long observation.
-  if ((await service.eddy()) === undefined) return facts;
-  const { findings } = await inBackground(() => new FindingsReader(service).read());
+  const isEddy = (await service.eddy()) !== undefined;
+  const findings = isEddy ? (await inBackground(() => new FindingsReader(service).read())).findings : [];
+  const suspects = describeGroupSuspects(measured, findings, (ranges) =>
+    describeRangeCommands(ranges, cluster),
+  );
   const topics = [
     ...group.partitions.map(({ topic }) => topic),
     ...group.members.flatMap(({ subscribedTopics }) => subscribedTopics ?? []),
@@ -64,5 +68,10 @@ async function explainTimeout(
   const commands = findings
     .filter(({ subject }) => subject.groupId === groupId)
     .flatMap((finding) => describeFindingCommands(finding, cluster));
-  return [...facts, ...describeRelatedFindings(findings, { groupId, topics }, englishFormatter), ...commands];
+  return [
+    ...facts,
+    ...suspects,
+    ...describeRelatedFindings(findings, { groupId, topics }, englishFormatter),
+    ...commands,
+  ];
 }

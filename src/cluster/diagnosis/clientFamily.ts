@@ -36,12 +36,16 @@ const defaultClientIds: readonly (readonly [RegExp, ClientFamily, ClientLibrary?
   [/^nestjs-consumer/, 'kafkajs', 'nestjs'],
   [/^rdkafka$/, 'librdkafka'],
   [/^(?:kafka-python|aiokafka)-(?:producer-)?\d/, 'python'],
+  [/^faststream-/, 'python'],
   [/^faust-\d/, 'python', 'faust'],
   [/^kgo$/, 'go', 'franz-go'],
   [/^sarama$/, 'go', 'sarama'],
   [/github\.com\/segmentio\/kafka-go/, 'go', 'kafka-go'],
   [/^(?:consumer-.+|producer)-\d+$|-StreamThread-\d+/, 'java'],
 ];
+
+/** FastStream replaces the default client ID of aiokafka with its own. */
+const aiokafkaClientId = /^aiokafka-\d|^faststream-/;
 
 /** NestJS appends one of these to both the client ID and the group ID. */
 const nestJsPostfixes = ['-server', '-client'];
@@ -87,13 +91,24 @@ export function isEddyClientId(clientId: string): boolean {
 }
 
 /**
- * Returns true if the library, by default, can commit a message before its handler ends. librdkafka and
- * aiokafka commit on a timer, and the other two commit before they return the message. kafka-go and aiokafka
- * report no name, so only their default client IDs identify them.
+ * The way in which a group's commit can precede the end of its handler.
+ *
+ * - `suspected`: nothing shows that it cannot.
+ * - `known`: the handler is known to have ended only when the group commits a later message.
+ * - `eachFetch`: the client commits every fetch, so no commit shows that a handler has ended.
  */
-export function commitsEarly({ family, clientId = '' }: LibraryEvidence): boolean {
-  if (family === 'librdkafka' || family === 'platformatic') return true;
-  return getClientLibrary({ family, clientId }) === 'kafka-go' || /^aiokafka-\d/.test(clientId);
+export type EarlyCommit = 'suspected' | 'known' | 'eachFetch';
+
+/**
+ * Returns undefined only for the libraries that, by default, commit after their handler. librdkafka and
+ * aiokafka commit on a timer, and kafka-go commits before it returns the message. The last two report no
+ * name, so only their default client IDs identify them.
+ */
+export function commitsEarly({ family, clientId = '' }: LibraryEvidence): EarlyCommit | undefined {
+  if (family === 'platformatic') return 'eachFetch';
+  if (family === 'librdkafka' || getClientLibrary({ family, clientId }) === 'kafka-go') return 'known';
+  if (family === 'java' || family === 'kafkajs' || family === 'go' || family === 'eddy') return undefined;
+  return aiokafkaClientId.test(clientId) ? 'known' : 'suspected';
 }
 
 /** Returns true if the family's consumers limit the time between their polls. */

@@ -7,7 +7,11 @@ import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import { inBackground, repeatInBackground } from '../../client/connection/inBackground.ts';
 import { describeDeadLetters } from '../../client/diagnosis/describeDeadLetters.ts';
 import { describeGaps } from '../../client/diagnosis/describeGaps.ts';
-import { describeGroupFacts, describeGroupHolds } from '../../client/diagnosis/describeGroupFacts.ts';
+import {
+  describeGroupFacts,
+  describeGroupHolds,
+  describeGroupSuspects,
+} from '../../client/diagnosis/describeGroupFacts.ts';
 import { describeLateStarts } from '../../client/diagnosis/describeLateStarts.ts';
 import { describeLimits } from '../../client/diagnosis/describeLimits.ts';
 import { describeOfflineTopics } from '../../client/diagnosis/describeOfflineTopics.ts';
@@ -70,6 +74,7 @@ export async function readFindings(
   const progress = await inBackground(() => cluster.findings.readProgress());
   const groups = [
     ...describeGroupFacts(progress, englishFormatter),
+    ...describeGroupSuspects(progress, report.findings),
     ...describeGroupHolds(progress),
     ...(await describeLateStarts(cluster.service, report.connect)),
   ];

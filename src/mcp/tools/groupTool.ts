@@ -16,7 +16,7 @@ import { nameArgument } from './messageSupport.ts';
 export const groupTool = defineTool({
   name: 'group',
   description:
-    "Resets or deletes a group's offsets in one topic of the embedded cluster. Stop its consumers first. To skip one message, reset its partition with shift 1.",
+    "Resets or deletes a group's offsets in one topic of the embedded cluster. Stop its consumers first. Shift 1 drops a partition's first uncommitted message, so first confirm in the application's log that this one has failed.",
   input: z.strictObject({
     action: z.enum(['reset', 'delete']),
     group: nameArgument,

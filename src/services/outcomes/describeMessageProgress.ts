@@ -1,6 +1,7 @@
 /** Describes a group's progress with a send, in the same words for the dashboard and the command line. */
 import type { Localizer } from '../../base/localizer.ts';
 import { describeEarlierFailure, describeOutcome } from '../../cluster/diagnosis/history/describeOutcome.ts';
+import { describeSuspects } from '../../cluster/diagnosis/progress/singleOutMessage.ts';
 import type { MessageProgress } from './sendProgress.ts';
 
 /** Returns the text after the group's name, and an explanation, which can be empty. */
@@ -23,8 +24,9 @@ export function describeMessageProgress(
   return { text: describeOutcome(progress, l10n, isSingleMessage), note };
 }
 
-function explain({ state, next, note }: MessageProgress, l10n: Localizer): string {
+function explain({ state, next, suspects, note }: MessageProgress, l10n: Localizer): string {
   if (state === 'skipped') return '';
+  if (suspects !== undefined) return `${note} ${describeSuspects(suspects, l10n)}`.trimStart();
   if (next === undefined) return note;
   return `${note} ${l10n.t('Check its log for offset {0} of partition {1}.', next.offset, next.partition)}`;
 }

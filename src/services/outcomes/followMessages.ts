@@ -3,6 +3,7 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { findCommittedOffset } from '../../client/history/inferHistories.ts';
 import type { GroupDetail, PartitionOffset } from '../../client/model.ts';
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
+import type { DeadLetterLink } from '../../cluster/diagnosis/history/deadLetterLinks.ts';
 import { historyResolutionMs } from '../../cluster/diagnosis/history/deliveryLog.ts';
 import {
   describeDeadLetterLink,
@@ -22,9 +23,9 @@ import type {
   OffsetSpan,
 } from '../../cluster/diagnosis/history/messageHistory.ts';
 import { describeNote } from '../../cluster/diagnosis/progress/describeProgress.ts';
-import { findSkippableMessage } from '../../cluster/diagnosis/progress/findBlockingMessages.ts';
 import { isConnectSink, isStreamsApplication } from '../../cluster/diagnosis/progress/judgePartition.ts';
 import { judgePending } from '../../cluster/diagnosis/progress/judgePending.ts';
+import { findSkippableMessage, findSuspects } from '../../cluster/diagnosis/progress/singleOutMessage.ts';
 import type { MessageProgress, SendProgress } from './sendProgress.ts';
 
 /** The messages of one send. */
@@ -89,7 +90,9 @@ export function followMessages(
       previous,
     });
     if (judged.isUncommitted) return { ...common, ...judged, note: outcome.note };
-    return { ...common, ...judged, blocking, note: describeNote({ fact }, l10n) ?? '' };
+    const isHalted = blocking === undefined && getSeverity(judged) === 'warning';
+    const suspects = isHalted ? findSuspects(group) : undefined;
+    return { ...common, ...judged, blocking, suspects, note: describeNote({ fact }, l10n) ?? '' };
   }
   const recordedMs =
     Math.max(...ranges.map(({ lastDelivery }) => lastDelivery?.committedAt ?? now)) - messages.at;
@@ -99,29 +102,30 @@ export function followMessages(
   return { ...common, elapsedMs, ...outcome };
 }
 
-/** Describes the latest dead letter that belongs to none of the groups, or else such a retry copy. */
+/** Describes the dead letters that belong to none of the groups, or else the latest such retry copy. */
 export function describeUnattributedCopy(
   samples: readonly SampledMessage[],
   groupIds: readonly string[],
   unlinkedCopy: PartitionOffset | undefined,
   l10n: FormattingLocalizer,
-): Pick<SendProgress, 'deadLetter' | 'deadLetterNote'> {
-  const links = samples.flatMap(({ history: { deliveries, deadLetters = [] } }) => {
-    const attributed = deliveries
-      .filter(({ group }) => groupIds.includes(group))
-      .flatMap(({ copies = [] }) => copies.map(({ link }) => formatPosition(link)));
-    return deadLetters.filter((link) => !attributed.includes(formatPosition(link)));
-  });
-  const link = links.findLast(({ kind }) => kind === 'deadLetter') ?? links.at(-1);
+): Pick<SendProgress, 'deadLetter' | 'deadLetters' | 'deadLetterNote'> {
+  const messages = removeRepeats(samples);
+  const links = messages.flatMap(({ history }) => findUnattributedCopy(history, groupIds) ?? []);
+  const deadLetters = links.filter(({ kind }) => kind === 'deadLetter');
+  const link = deadLetters.at(-1) ?? links.at(-1);
   if (link !== undefined) {
     const label = describeDeadLetterLink(link, l10n);
-    const text = l10n.t('{0}: {1}', label, link.reason ?? link.topic);
-    return { deadLetter: link, deadLetterNote: text + describeInference(link, l10n) };
+    const text = l10n.t('{0}: {1}', label, link.reason ?? link.topic) + describeInference(link, l10n);
+    if (deadLetters.length <= 1) return { deadLetter: link, deadLetterNote: text };
+    const count = l10n.t('Failed messages: at least {0}.', deadLetters.length);
+    return { deadLetter: link, deadLetters, deadLetterNote: `${count} ${text}` };
   }
-  const [deadLetter = unlinkedCopy] = samples.flatMap(({ history }) => history.possibleDeadLetter ?? []);
+  const possible = removeRepeats(messages.flatMap(({ history }) => history.possibleDeadLetter ?? []));
+  const [deadLetter = unlinkedCopy] = possible;
   if (deadLetter === undefined) return {};
   return {
     deadLetter,
+    deadLetters: possible.length > 1 ? possible : undefined,
     deadLetterNote: l10n.t(
       'Outcome unknown: this message or another one was forwarded to {0}.',
       deadLetter.topic,
@@ -132,6 +136,21 @@ export function describeUnattributedCopy(
 /** Returns true if the group is past the messages. */
 export function isFinal({ state, isUncommitted }: MessageProgress): boolean {
   return !isUncommitted && !['waiting', 'stopped', 'interrupted', 'stuck', 'stuckEarlier'].includes(state);
+}
+
+function findUnattributedCopy(
+  { deliveries, deadLetters = [] }: MessageHistory,
+  groupIds: readonly string[],
+): DeadLetterLink | undefined {
+  const attributed = deliveries
+    .filter(({ group }) => groupIds.includes(group))
+    .flatMap(({ copies = [] }) => copies.map(({ link }) => formatPosition(link)));
+  const links = deadLetters.filter((link) => !attributed.includes(formatPosition(link)));
+  return links.findLast(({ kind }) => kind === 'deadLetter') ?? links.at(-1);
+}
+
+function removeRepeats<Item extends PartitionOffset>(items: readonly Item[]): readonly Item[] {
+  return [...new Map(items.map((item) => [formatPosition(item), item])).values()];
 }
 
 /** Returns the deliveries to the group that the cluster has recorded. */
@@ -169,7 +188,7 @@ function judgeSamples(
   l10n: FormattingLocalizer,
 ): Outcome & Pick<MessageProgress, 'note' | 'affected'> {
   // The samples can repeat a message, and they cover only a part of a large send.
-  const messages = [...new Map(samples.map((sample) => [formatPosition(sample), sample])).values()];
+  const messages = removeRepeats(samples);
   const judged = messages
     .flatMap((sample) => {
       const delivery = sample.history.deliveries.find(({ group }) => group === groupId);
@@ -232,7 +251,7 @@ function findBlockingSent(
   const candidates = [findSkippableMessage(group)];
   // Stopping the consumers removes the evidence, but not the message.
   const hasStopped = group.progress?.status === 'stopped';
-  if (hasStopped) candidates.unshift(previous?.blocking);
+  if (hasStopped && findSuspects(group) === undefined) candidates.unshift(previous?.blocking);
   return candidates.find((message) => message && pending.some((range) => isNextSent(range, message)));
 }
 

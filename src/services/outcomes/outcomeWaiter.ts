@@ -198,8 +198,9 @@ export class OutcomeWaiter {
 
 /** Returns true if a group was running, and each such group has committed without a sign of a failure. */
 export function isCleanlyCommitted(outcomes: SendOutcomes): boolean {
-  const { groups, deadLetter, statedFailure, missingGroups, isSettled } = outcomes;
-  if (!isSettled || (deadLetter ?? statedFailure) !== undefined || missingGroups.length > 0) return false;
+  const { groups, deadLetter, statedFailures, missingGroups, isSettled } = outcomes;
+  if (!isSettled || deadLetter !== undefined || statedFailures.length + missingGroups.length > 0)
+    return false;
   return groups.length > 0 && groups.every(({ state }) => state === 'committed');
 }
 

@@ -1,17 +1,19 @@
 /** Finds the topics that applications write to after a send, and the new messages in failure topics. */
 import type { ClusterService } from '../../client/clusterService.ts';
 import { localError } from '../../client/errors.ts';
-import type { GroupDetail, PartitionOffset, PartitionOffsets } from '../../client/model.ts';
+import type { GroupDetail, PartitionOffsets } from '../../client/model.ts';
 import { queryEddy } from '../../client/queryEddy.ts';
 import { isDefaultClientId, isEddyClientId } from '../../cluster/diagnosis/clientFamily.ts';
 import type { PublisherList, TopicPublisher } from '../../cluster/diagnosis/clientList.ts';
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
+import type { MessageRange } from '../../cluster/diagnosis/progress/singleOutMessage.ts';
+import { isStreamsTopic } from '../../formats/naming/derivedTopics.ts';
 
 export interface SendOutputs {
   /** The topics that each group's application has written to, by group ID. Empty on another Kafka. */
   readonly writtenTopics: ReadonlyMap<string, readonly string[]>;
-  /** The first new message in a stated failure topic, unless only other processes have written there. */
-  readonly statedFailure: PartitionOffset | undefined;
+  /** The new messages in the stated failure topics, from any publisher. */
+  readonly statedFailures: readonly MessageRange[];
   /** The stated failure topics that the cluster does not list. The first failure can create them. */
   readonly missingTopics: readonly string[];
 }
@@ -41,32 +43,27 @@ export class OutputWatcher {
 
   /** @throws {KafkaError} if the offsets of a failure topic are unknown */
   async read(groups: readonly GroupDetail[]): Promise<SendOutputs> {
-    // In this order, the list contains the publisher of each new message.
     const offsets = await this.#readOffsets();
     const list = await this.#readPublishers();
     const writers = list.publishers.filter(({ lastSentAt = 0 }) => lastSentAt > this.#initialSentAt);
     const listTopics = (group: GroupDetail): readonly string[] => {
-      const own = writers.filter((writer) => judgeOwner(writer, group, list) === 'own');
-      return [...new Set(own.flatMap(({ topic }) => topic ?? []))].sort();
+      const own = writers.filter((writer) => isOwnWriter(writer, group, list));
+      const topics = new Set(own.flatMap(({ topic }) => topic ?? []));
+      // Kafka Streams names its changelog and repartition topics after its group.
+      return [...topics].filter((topic) => !isStreamsTopic(topic) || !topic.includes(group.groupId)).sort();
     };
-    const isForeign = (writer: TopicPublisher): boolean =>
-      groups.every((group) => judgeOwner(writer, group, list) === 'foreign');
-    const statedFailure = this.#listFirstNewMessages(offsets).find((message) => {
-      const topicWriters = writers.filter(({ topic }) => topic === message.topic);
-      return topicWriters.length === 0 || !topicWriters.every(isForeign);
-    });
     return {
       writtenTopics: new Map(groups.map((group) => [group.groupId, listTopics(group)])),
-      statedFailure,
+      statedFailures: this.#listNewMessages(offsets),
       missingTopics: this.failureTopics.filter((name) => !offsets.some(({ topic }) => topic === name)),
     };
   }
 
-  #listFirstNewMessages(offsets: readonly PartitionOffsets[]): readonly PartitionOffset[] {
+  #listNewMessages(offsets: readonly PartitionOffsets[]): readonly MessageRange[] {
     return offsets.flatMap(({ topic, partition, high }) => {
       const initial = this.#initialOffsets.find((item) => isSamePartition(item, { topic, partition }));
-      const offset = initial?.high ?? 0;
-      return high > offset ? { topic, partition, offset } : [];
+      const first = initial?.high ?? 0;
+      return high > first ? { topic, partition, first, last: high - 1 } : [];
     });
   }
 
@@ -89,15 +86,15 @@ export class OutputWatcher {
 }
 
 /** A short connection closes before its process is found. A custom client ID then identifies it. */
-function judgeOwner(
+function isOwnWriter(
   { clientId, process }: TopicPublisher,
   { groupId, members }: GroupDetail,
   list: PublisherList,
-): 'own' | 'foreign' | 'unknown' {
-  if (isEddyClientId(clientId)) return 'foreign';
+): boolean {
+  if (isEddyClientId(clientId)) return false;
   const known = list.members.filter((member) => member.groupId === groupId);
-  if (known.some((member) => member.process.id === process?.id)) return 'own';
-  if (process !== undefined && known.length >= Math.max(1, members.length)) return 'foreign';
+  if (known.some((member) => member.process.id === process?.id)) return true;
+  if (process !== undefined && known.length >= Math.max(1, members.length)) return false;
   const hasClientId = members.some((member) => member.clientId === clientId);
-  return hasClientId && !isDefaultClientId(clientId) ? 'own' : 'unknown';
+  return hasClientId && !isDefaultClientId(clientId);
 }

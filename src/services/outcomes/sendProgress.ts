@@ -1,6 +1,7 @@
 /** The consumer groups' progress with the messages of one send, as plain data. */
 import type { PartitionOffset } from '../../client/model.ts';
 import type { Outcome } from '../../cluster/diagnosis/history/judgeOutcome.ts';
+import type { MessageRange } from '../../cluster/diagnosis/progress/singleOutMessage.ts';
 
 export interface SendProgress {
   readonly id: string;
@@ -13,6 +14,8 @@ export interface SendProgress {
   readonly deadLetterNote?: string | undefined;
   /** The position of that copy. */
   readonly deadLetter?: PartitionOffset | undefined;
+  /** All such copies, if several messages of the send have one. */
+  readonly deadLetters?: readonly PartitionOffset[] | undefined;
   /** The topics that can receive the dead letters of these messages. */
   readonly failureTopics?: readonly string[];
   /** True while one of these topics has a new message that the cluster could not read yet. */
@@ -34,7 +37,7 @@ export interface MessageProgress extends Outcome {
   readonly kind: 'consumer' | 'streams' | 'sink' | 'share';
   /** True if the group has published a copy, and has not committed all messages yet. */
   readonly isUncommitted?: boolean;
-  /** True if the group can commit before its handler ends, and has not committed a later message. */
+  /** True if the group can commit before its handler ends, and no later commit shows that it has ended. */
   readonly mayBeHandling?: boolean;
   /**
    * The time from the acknowledgement to the observation of this state. Kafka does not report the time of a
@@ -47,6 +50,8 @@ export interface MessageProgress extends Outcome {
   readonly next?: PartitionOffset | undefined;
   /** The message of this send at which the group is stuck or has stopped. No other one can be skipped. */
   readonly blocking?: PartitionOffset | undefined;
+  /** The messages on which a stuck or stopped group can have failed, if none is singled out for a skip. */
+  readonly suspects?: readonly MessageRange[] | undefined;
   /** The localized note of the progress model or the history. Empty if there is none. */
   readonly note: string;
 }

@@ -68,6 +68,7 @@ export class SendTracker {
   readonly #host: TrackerHost;
   readonly #sends = new Map<string, TrackedSend>();
   #earlyCommitters: readonly string[] = [];
+  #fetchCommitters: readonly string[] = [];
 
   constructor(host: TrackerHost) {
     this.#host = host;
@@ -233,6 +234,7 @@ export class SendTracker {
       for (const [index, send] of sends.entries()) send.samples = samples[index] ?? send.samples;
       if (failures instanceof KafkaError) return failures;
       this.#earlyCommitters = failures.earlyCommitters;
+      this.#fetchCommitters = failures.fetchCommitters ?? [];
       for (const send of sends) applyFailures(send, failures);
       return undefined;
     } catch (error) {
@@ -251,6 +253,7 @@ export class SendTracker {
   }
 
   #mayBeHandling(group: GroupDetail, { topic, partitions }: PublishedMessages): boolean {
+    if (this.#fetchCommitters.includes(group.groupId)) return true;
     if (!this.#earlyCommitters.includes(group.groupId)) return false;
     return partitions.some(
       ({ partition, last }) => findCommittedOffset(group, { topic, partition }) === last + 1,

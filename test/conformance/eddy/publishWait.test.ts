@@ -229,6 +229,46 @@ describe('publish --wait', () => {
     assert.equal(code, 1);
   });
 
+  it('prints no skip after a crash with several uncommitted messages, and reads them instead', async function () {
+    if (!isEddy()) this.skip();
+    const topic = await createTopic(clean);
+    const groupId = unique('billing');
+    const consumer = await connectConsumer(clean, { groupId, maxWaitTimeInMs: 50 });
+    await consumer.subscribe({ topic, fromBeginning: true });
+    const eachMessage = async ({ message: { value } }: EachMessagePayload) => {
+      if (String(value) === 'bad') void consumer.disconnect();
+    };
+    await consumer.run({ autoCommit: false, eachMessage });
+    assert.equal((await run(['wait', groupId])).code, 0);
+    const { code, stdout } = await publish(topic, 'one\ntwo\nbad\n');
+    const waited = await run(['wait', groupId, '--caught-up', '--timeout', '1s']);
+    for (const text of [stdout, waited.stderr, (await run(['doctor'])).stderr]) {
+      assert.ok(text.includes(`one of these messages: ${topic}, partition 0, offsets 0 to 2.`), text);
+      assert.ok(text.includes(`eddy read ${topic} --partition 0 --from 0 --to 3`), text);
+      assert.ok(!text.includes(`group reset ${groupId}`), text);
+    }
+    assert.equal(code, 1);
+  });
+
+  it('counts the dead letters of an unknown group, and prints the command that reads them', async function () {
+    if (!isEddy()) this.skip();
+    const [topic, producer] = [await createTopic(clean), await connectProducer(clean)];
+    const dead = await createNamedTopic(`${topic}-dlq`);
+    await consume(topic);
+    await consume(topic, async ({ message: { value } }) => {
+      if (String(value).startsWith('bad')) await producer.send({ topic: dead, messages: [{ value }] });
+    });
+    const { code, stdout } = await publish(topic, 'good\nbad 1\nbad 2\nfine\nbad 3\n');
+    assert.match(stdout, /^Failed messages: at least 3\./m);
+    const [, command = '', expression = ''] = /To read them, run: eddy (.*) "(.*)"/.exec(stdout) ?? [];
+    const messages = outputLines(await run([...command.split(' '), expression, '--format', 'json']));
+    assert.deepEqual(
+      messages.map((line) => JSON.parse(line).value),
+      ['bad 1', 'bad 2', 'bad 3'],
+    );
+    assert.equal(code, 1);
+  });
+
   it('has an unknown outcome if a dead letter without an original is among linked ones', async function () {
     if (!isEddy()) this.skip();
     const [topic, producer] = [await createTopic(clean), await connectProducer(clean)];

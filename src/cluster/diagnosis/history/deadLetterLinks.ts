@@ -69,6 +69,8 @@ export interface FailureOverview {
   readonly topics: readonly FailureTopic[];
   /** The groups whose commit of a message can precede the end of its handler. */
   readonly earlyCommitters: readonly string[];
+  /** Those of them that commit each fetch, however far behind their handler is. */
+  readonly fetchCommitters?: readonly string[];
 }
 
 /** The newest message of a dead-letter topic. */

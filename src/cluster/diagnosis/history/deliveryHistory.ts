@@ -4,7 +4,7 @@
  */
 import { BoundedMap } from '../../../base/collections/boundedMap.ts';
 import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
-import { commitsEarly } from '../clientFamily.ts';
+import { commitsEarly, type EarlyCommit } from '../clientFamily.ts';
 import type {
   ClientActivity,
   CommitSent,
@@ -52,10 +52,10 @@ export class DeliveryHistory {
   readonly handovers = new Handovers();
   readonly outages = new CoordinatorOutages();
   /**
-   * The groups whose handler is known to have ended only when they commit a later message. A copy without a
-   * known original makes a group only `suspected`, because any producer can have written it.
+   * The groups whose commit can precede the end of their handler. A copy without a known original makes a
+   * group only `suspected`, because any producer can have written it.
    */
-  readonly earlyCommitters = new BoundedMap<string, 'known' | 'suspected'>(maxEarlyCommitters);
+  readonly earlyCommitters = new BoundedMap<string, EarlyCommit>(maxEarlyCommitters);
   readonly #topics = new Map<string, Map<number, RecordedPartition>>();
   readonly #rounds = new BoundedMap<string, SeekRound>(maxRounds);
   /** Once it is full, any owner can have lost a log. */
@@ -81,7 +81,9 @@ export class DeliveryHistory {
   wasProcessing(message: MessageOffset, getDelayMs: (at: number) => number): boolean {
     const recorders = this.find(message)?.recorders;
     const wasUncommitted = (groupId: string): boolean => {
-      const offset = this.earlyCommitters.get(groupId) === 'known' ? message.offset + 1 : message.offset;
+      const earlyCommit = this.earlyCommitters.get(groupId);
+      if (earlyCommit === 'eachFetch') return true;
+      const offset = earlyCommit === 'known' ? message.offset + 1 : message.offset;
       const commit = findSpan(recorders?.get(groupId)?.log.commits ?? [], offset);
       return commit === undefined || getDelayMs(commit.at) >= -historyResolutionMs;
     };
@@ -105,8 +107,7 @@ export class DeliveryHistory {
       for (const [owner, { log }] of this.find(partition)?.recorders ?? []) {
         const receipt = findSpan(log.received, offset);
         if (typeof owner !== 'string' || receipt === undefined || getDelayMs(receipt.at) > 0) continue;
-        if (original !== undefined) this.earlyCommitters.set(owner, 'known');
-        else if (!this.earlyCommitters.has(owner)) this.earlyCommitters.set(owner, 'suspected');
+        this.#addEarlyCommit(owner, original === undefined ? 'suspected' : 'known');
       }
   }
 
@@ -181,9 +182,15 @@ export class DeliveryHistory {
     );
   }
 
+  /** A suspicion does not replace knowledge. */
+  #addEarlyCommit(groupId: string, kind: EarlyCommit | undefined): void {
+    if (kind === undefined || (kind === 'suspected' && this.earlyCommitters.has(groupId))) return;
+    this.earlyCommitters.set(groupId, kind);
+  }
+
   #addCommitRequest(commit: CommitSent): void {
     this.handovers.addCommitRequest(commit);
-    if (commitsEarly(commit.client)) this.earlyCommitters.set(commit.groupId, 'known');
+    this.#addEarlyCommit(commit.groupId, commitsEarly(commit.client));
     const recorders = this.find(commit)?.recorders;
     const recorder = recorders?.get(commit.groupId);
     if (recorders === undefined || recorder === undefined) return;

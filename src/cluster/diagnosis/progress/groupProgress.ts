@@ -28,6 +28,8 @@ export interface Redelivery {
   readonly at: number;
   /** The reason for the latest delivery, if it is known. */
   readonly reason?: RepeatReason | undefined;
+  /** True if a consumer has moved back to the message, which a restart does not do. */
+  readonly hasSeek?: true | undefined;
   /** True if a message in another partition can be the failing one. */
   readonly isShared?: true | undefined;
   /** The coordinator whose failure explains the repeat. */
@@ -258,6 +260,8 @@ export interface Progress {
 export interface PartitionProgress extends Progress, TopicPartition {
   /** The offset after the messages that the consumer has fetched. Only an Eddy cluster reports it. */
   readonly position: number | undefined;
+  /** The offset after the messages that any consumer of the group has received, if it is known. */
+  readonly receivedUntil?: number | undefined;
   /** The number of waiting messages before `position`. Undefined if the consumer has stopped. */
   readonly received?: number | undefined;
   /** The client family of the partition's owner. */

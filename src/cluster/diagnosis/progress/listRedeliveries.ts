@@ -97,6 +97,11 @@ export function findDeliveryTime(readers: readonly Reader[], offset: number): nu
   return wasReset ? repeat.at : findSpan(log.received, offset)?.at;
 }
 
+/** Returns the offset after the messages that these readers' group has received. */
+export function findReceivedEnd(readers: readonly Reader[]): number {
+  return Math.max(0, ...listLogs(readers).map(({ end }) => end));
+}
+
 /** The readers share one log, unless their group is unknown. */
 function listLogs(readers: readonly Reader[]): readonly DeliveryLog[] {
   return [...new Set(readers.flatMap(({ recorder }) => recorder?.log ?? []))];
@@ -117,6 +122,7 @@ function countDeliveries(logs: readonly DeliveryLog[], offset: number, rewoundAt
     if (at === undefined || at < rewoundAt) continue;
     const count = total.count + (repeat?.attempts ?? 1);
     total = { offset, count, at: Math.max(total.at, at), reason: repeat?.reason };
+    if (repeat?.hasSeek) total = { ...total, hasSeek: true };
     if (repeat?.isShared) total = { ...total, isShared: true };
   }
   return total;

@@ -105,7 +105,7 @@ function rankStatus({ status, fact }: Progress): number {
 
 /** Until its commit interval is known, a healthy group differs from a stuck one only by newer messages. */
 function getStallAgeMs({ status, fact, oldestAgeMs = 0 }: Progress): number {
-  // The note must name the message that the user can skip, which is the oldest one.
+  // The note must name the message that blocks the group, which is the oldest one.
   if (status === 'retrying') return oldestAgeMs;
   return fact?.type === 'notCommitted' || fact?.type === 'slowOrBlocked' ? oldestAgeMs : 0;
 }

@@ -1,6 +1,7 @@
 /** Combines the measurement and the verdict of one partition into the data that the front ends receive. */
 import type { PartitionProgress, ProgressFact } from './groupProgress.ts';
 import type { Verdict } from './judgePartition.ts';
+import { findReceivedEnd } from './listRedeliveries.ts';
 import type { Measurement, PartitionView } from './measurePartition.ts';
 
 /** The warnings that a consumer can have while it advances. */
@@ -13,8 +14,8 @@ const advancingFactTypes: ReadonlySet<ProgressFact['type'] | undefined> = new Se
 ]);
 
 export function toPartitionProgress(
-  { source, history, owner, pace }: PartitionView,
-  { range, waiting, blocked, position, countBeforePosition, from, redeliveries }: Measurement,
+  { source, history, owner, pace, readers }: PartitionView,
+  { range, waiting, blocked, position, countBeforePosition, from, redeliveries, isAmbiguous }: Measurement,
   verdict: Verdict,
 ): PartitionProgress {
   const isWorking =
@@ -30,6 +31,7 @@ export function toPartitionProgress(
     isApproximate: waiting !== undefined && (waiting.isApproximate || blocked?.isApproximate === true),
     oldestAgeMs: timestamp < 0 ? undefined : Math.max(0, source.now - timestamp),
     position,
+    receivedUntil: source.reportsFetches && !isAmbiguous ? findReceivedEnd(readers) : undefined,
     received: verdict.status === 'stopped' ? undefined : countBeforePosition,
     family: owner?.family,
     next: waiting?.first?.offset,

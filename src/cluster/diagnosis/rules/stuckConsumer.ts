@@ -6,6 +6,7 @@
 
 import type { Localizer } from '../../../base/localizer.ts';
 import { getClientLibrary } from '../clientFamily.ts';
+import { isSamePartition } from '../clusterState.ts';
 import { type Difference, type Outlier, typeHeader } from '../consumers/outlier.ts';
 import { type Consumers, keepOnePerGroup, type Stall } from '../consumers/stalls.ts';
 import type { Reader } from '../history/reader.ts';
@@ -13,7 +14,13 @@ import { describePayload, describePayloads } from '../payloadKind.ts';
 import { isStreamsApplication, maxCommitDelayMs } from '../progress/judgePartition.ts';
 import { listSeeks } from '../progress/listRedeliveries.ts';
 import { minLoopRestarts } from '../progress/partitionHistory.ts';
-import type { Explanation, Problem, Rule, Subject } from '../rule.ts';
+import {
+  describeSuspects,
+  listUncommitted,
+  type MessageRange,
+  singleOutMessage,
+} from '../progress/singleOutMessage.ts';
+import type { Explanation, Finding, Problem, Rule, Subject } from '../rule.ts';
 
 interface Symptom {
   /** `waiting`: the member is alive. `stopped`: it disconnected after it received the message. */
@@ -32,6 +39,8 @@ export interface StuckEvidence extends Symptom {
   readonly possibleBatchSize?: number | undefined;
   /** The number of uncommitted offsets before the message. Omitted if there is none. */
   readonly uncommittedBefore?: number;
+  /** Set if a skip could drop a message that has not failed. These are the messages that can have failed. */
+  readonly suspects?: readonly MessageRange[];
   readonly durationMs: number;
   readonly hasCommitted: boolean;
   readonly isLastMessage: boolean;
@@ -56,7 +65,7 @@ export const stuckConsumer: Rule<StuckEvidence> = {
     evaluate: ({ now }, consumers) =>
       keepOnePerGroup(
         consumers.stalls
-          .flatMap((stall) => toProblem(stall, findSymptom(stall, consumers, now)))
+          .flatMap((stall) => toProblem(stall, findSymptom(stall, consumers, now), consumers))
           .sort((a, b) => compareEvidence(a.evidence, b.evidence)),
       ),
   }),
@@ -99,12 +108,17 @@ export const stuckConsumer: Rule<StuckEvidence> = {
       blamesMessage ? undefined : describeAlternative(evidence, l10n),
     ];
     const message = sentences.filter(Boolean).join(' ');
-    const fix = blamesMessage
-      ? describeFix(subject, l10n)
-      : l10n.t("Check the consumer's log. Skip the message only if the consumer fails on it.");
-    return { label: l10n.t('stuck on a message'), message, fix };
+    return { label: l10n.t('stuck on a message'), message, fix: describeFix(subject, evidence, l10n) };
   },
 };
+
+/** Returns the messages that can have failed, if the finding must not offer a skip. */
+export function getSuspects({
+  rule,
+  evidence,
+}: Pick<Finding, 'rule' | 'evidence'>): readonly MessageRange[] | undefined {
+  return rule === stuckConsumer.id ? (evidence as StuckEvidence).suspects : undefined;
+}
 
 /** Sorts outliers first, and then the longest wait, because a retry can also fetch healthy messages. */
 function compareEvidence(a: StuckEvidence, b: StuckEvidence): number {
@@ -200,18 +214,38 @@ function findCrash(stall: Stall, reader: Reader, { members }: Consumers): Sympto
   return outlier && { symptom: 'stopped', outlier, mayHaveSkipped };
 }
 
-function toProblem(stall: Stall, symptom: Symptom | undefined): readonly Problem<StuckEvidence>[] {
+function toProblem(
+  stall: Stall,
+  symptom: Symptom | undefined,
+  consumers: Consumers,
+): readonly Problem<StuckEvidence>[] {
   if (symptom === undefined) return [];
   const { groupId, topic, partition, backlog } = stall;
   const { clientId, family } = stall.client;
   const offset = symptom.outlier?.offset ?? backlog.firstOffset;
+  const suspects = listSuspects(stall, offset, symptom, consumers);
+  const evidence = toStuckEvidence(stall, symptom);
   return [
     {
       key: groupId,
       subject: { role: 'consumer', groupId, topic, partition, offset, clientId, family },
-      evidence: toStuckEvidence(stall, symptom),
+      evidence: suspects === undefined ? evidence : { ...evidence, suspects },
     },
   ];
+}
+
+/** Returns undefined if the message is singled out, and no uncommitted message precedes it. */
+function listSuspects(
+  stall: Stall,
+  offset: number,
+  { outlier }: Symptom,
+  { groups }: Consumers,
+): readonly MessageRange[] | undefined {
+  if (outlier?.offset === stall.backlog.firstOffset) return undefined;
+  const partitions = groups.find(({ groupId }) => groupId === stall.groupId)?.partitions ?? [];
+  const message = singleOutMessage(partitions);
+  if (message?.offset === offset && isSamePartition(message, stall)) return undefined;
+  return listUncommitted(partitions);
 }
 
 export function toStuckEvidence(stall: Stall, symptom: Symptom): StuckEvidence {
@@ -314,31 +348,42 @@ function describeAlternative(
     : undefined;
 }
 
-function describeFix(subject: Subject, l10n: Localizer): string {
+function describeFix(subject: Subject, evidence: StuckEvidence, l10n: Localizer): string {
+  const { outlier, headerRequiredBy, suspects } = evidence;
+  if (outlier === undefined && headerRequiredBy === undefined) {
+    if (suspects !== undefined) return describeSuspects(suspects, l10n);
+    return l10n.t("Check the consumer's log. Skip the message only if the consumer fails on it.");
+  }
+  const step =
+    suspects === undefined
+      ? l10n.t('Skip the message.')
+      : `${l10n.t('A skip would also drop the uncommitted messages before this one.')} ${describeSuspects(suspects, l10n)}`;
+  return `${step} ${describeHandling(subject, l10n)}`;
+}
+
+function describeHandling(subject: Subject, l10n: Localizer): string {
   if (getClientLibrary(subject) === 'nestjs')
     return l10n.t(
-      'Skip the message, and catch errors in the @EventPattern or @MessagePattern handler. If an error reaches KafkaJS, it retries the message.',
+      'Catch errors in the @EventPattern or @MessagePattern handler. If an error reaches KafkaJS, it retries the message.',
     );
   switch (subject.family) {
     case 'java':
       return l10n.t(
-        'Skip the message, and handle such failures: use ErrorHandlingDeserializer in Spring, a deserialization exception handler in Kafka Streams, or catch the exception and seek() past the message.',
+        'Handle such failures: use ErrorHandlingDeserializer in Spring, a deserialization exception handler in Kafka Streams, or catch the exception and seek() past the message.',
       );
     case 'librdkafka':
       return l10n.t(
-        'Skip the message, and handle such failures: catch the error in the poll loop, publish the message to a dead-letter topic, and commit it.',
+        'Handle such failures: catch the error in the poll loop, publish the message to a dead-letter topic, and commit it.',
       );
     case 'kafkajs':
       return l10n.t(
-        'Skip the message, and catch errors in eachMessage or eachBatch. If the handler throws, KafkaJS retries the message or stops the consumer.',
+        'Catch errors in eachMessage or eachBatch. If the handler throws, KafkaJS retries the message or stops the consumer.',
       );
     case 'go':
       return l10n.t(
-        'Skip the message, and handle the error instead of returning it: publish the message to a dead-letter topic, then mark or commit it.',
+        'Handle the error instead of returning it: publish the message to a dead-letter topic, then mark or commit it.',
       );
     default:
-      return l10n.t(
-        'Skip the message, and handle such failures: publish the message to a dead-letter topic, and commit it.',
-      );
+      return l10n.t('Handle such failures: publish the message to a dead-letter topic, and commit it.');
   }
 }

@@ -200,7 +200,10 @@ export class DeadLetterIndex {
         unlinked: newest.get(name),
         unread: unread.filter(({ topic }) => topic === name),
       }));
-    return { topics, earlyCommitters: [...this.#groups.deliveries.earlyCommitters.keys()] };
+    const kinds = this.#groups.deliveries.earlyCommitters;
+    const earlyCommitters = [...kinds.keys()];
+    const fetchCommitters = earlyCommitters.filter((groupId) => kinds.get(groupId) === 'eachFetch');
+    return { topics, earlyCommitters, fetchCommitters };
   }
 
   #linkOriginal(letter: Letter | undefined): DeadLetterLinks {

@@ -1,5 +1,6 @@
 /** A finding as the views show it: with its localized texts and the actions that apply to it. */
-import type { Explanation, Finding, Subject } from '../../../cluster/diagnosis/rule.ts';
+import type { Explanation, Finding } from '../../../cluster/diagnosis/rule.ts';
+import { getSuspects } from '../../../cluster/diagnosis/rules/stuckConsumer.ts';
 
 /** Each action has a command `eddy.finding.<action>`. */
 export type FindingAction =
@@ -23,18 +24,18 @@ const skippingRules: ReadonlySet<string> = new Set(['skipped-messages', 'ignored
 
 /** Returns the actions that lead to the cause first. A reset only repairs a consequence. */
 export function listFindingActions(
-  rule: string,
-  { role, groupId, topic, partition, offset, missingTopics }: Subject,
+  finding: Pick<Finding, 'rule' | 'subject' | 'evidence'>,
   { canWrite, hasProject }: ActionContext,
 ): readonly FindingAction[] {
+  const { role, groupId, topic, partition, offset, missingTopics } = finding.subject;
   const hasMessage = topic !== undefined && partition !== undefined && offset !== undefined;
   const canMoveGroup = canWrite && role === 'consumer' && groupId !== undefined && topic !== undefined;
   const candidates: readonly (readonly [FindingAction, boolean])[] = [
     ['openMessage', hasMessage],
-    ['skipMessage', hasMessage && canMoveGroup],
+    ['skipMessage', hasMessage && canMoveGroup && getSuspects(finding) === undefined],
     ['createTopics', canWrite && missingTopics !== undefined],
     ['goToCode', hasProject && (topic ?? groupId) !== undefined],
-    ['resetOffsets', canMoveGroup && (hasMessage || skippingRules.has(rule))],
+    ['resetOffsets', canMoveGroup && (hasMessage || skippingRules.has(finding.rule))],
     ['disableRule', hasProject],
   ];
   return candidates.flatMap(([action, applies]) => (applies ? [action] : []));

@@ -143,7 +143,7 @@ export class LiveFindings {
 
   #toExplained(finding: Finding & Explanation, source: FindingSource): DisplayedFinding {
     const { rule, key, severity, subject, label, message, fix, similarTopic } = finding;
-    const actions = listFindingActions(rule, subject, source);
+    const actions = listFindingActions(finding, source);
     const current = {
       id: `${rule} ${key}`,
       rule,

@@ -4,7 +4,7 @@ import { appendClusterName } from '../../../client/clusterName.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { type HoldChange, holdConsumers } from '../../../client/groups/holdConsumers.ts';
 import type { SkipPlan } from '../../../client/groups/skipMessage.ts';
-import { findSkippableMessage } from '../../../cluster/diagnosis/progress/findBlockingMessages.ts';
+import { findSkippableMessage } from '../../../cluster/diagnosis/progress/singleOutMessage.ts';
 import type { FindingAction } from '../../../services/clusters/live/displayedFinding.ts';
 import { type ActionInputs, runDirectWrite, runWrite } from '../actionInputs.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';

@@ -11,9 +11,13 @@ import { listUnsubscribedTopics } from '../../../client/groups/groupsOfTopic.ts'
 import { assignMemberNames, isRemovable } from '../../../client/groups/members.ts';
 import type { GroupDetail, TopicInfo } from '../../../client/model.ts';
 import { findOwnerIndex } from '../../../cluster/diagnosis/lag/findOwnerIndex.ts';
-import { findSkippableMessage } from '../../../cluster/diagnosis/progress/findBlockingMessages.ts';
 import type { PartitionProgress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { findNotableMessage } from '../../../cluster/diagnosis/progress/needsAttention.ts';
+import {
+  describeSuspects,
+  findSkippableMessage,
+  findSuspects,
+} from '../../../cluster/diagnosis/progress/singleOutMessage.ts';
 import { summarizeProgress } from '../../../cluster/diagnosis/progress/summarizeProgress.ts';
 import { findAckHint, type ListenerSource } from '../../../services/project/findAckHint.ts';
 import type {
@@ -135,6 +139,7 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
   // The members of a share group share partitions, so the history cannot count them.
   const showsBacklogs = selected?.waiting === 0 && detail.type !== 'share';
   const skippable = findSkippableMessage(detail);
+  const suspects = findSuspects(detail);
   return {
     group: detail.groupId,
     topic: topic ?? '',
@@ -167,6 +172,7 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     hold: progress?.hold,
     message: skippable ?? findNotableMessage(progress) ?? null,
     canSkipMessage: skippable !== undefined,
+    suspectsNote: suspects && describeSuspects(suspects, input.l10n),
     pace: progress === undefined ? null : measurePace(progress, ratedRows, hasOwners, trend.kind),
     sessionTimeoutMs: input.sessionTimeoutMs ?? defaultSessionTimeoutMs,
     isLagRecorded: input.isLagRecorded,

@@ -123,6 +123,8 @@ export interface GroupTopicSnapshot extends LagFields {
   /** The message to inspect if the group is not fine. It can be in another topic. */
   readonly message: PartitionOffset | null;
   readonly canSkipMessage?: boolean;
+  /** Names the messages that can have failed, if none is singled out for a skip. */
+  readonly suspectsNote?: string | undefined;
   readonly pace: GroupPace | null;
   /** The time after which a killed practice consumer loses its partitions. */
   readonly sessionTimeoutMs: number;

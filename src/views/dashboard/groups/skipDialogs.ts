@@ -7,7 +7,7 @@ import { createGroupPlan } from '../../../client/groups/groupPlan.ts';
 import { findNextMessage } from '../../../client/groups/nextMessage.ts';
 import { type SkipPlan, skipMessage } from '../../../client/groups/skipMessage.ts';
 import { queryEddy } from '../../../client/queryEddy.ts';
-import { countUncommitted } from '../../../cluster/diagnosis/progress/findBlockingMessages.ts';
+import { countUncommitted } from '../../../cluster/diagnosis/progress/singleOutMessage.ts';
 import type { Subject } from '../../../cluster/diagnosis/rule.ts';
 import { decodeLosslessText } from '../../../formats/messages/bytes.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';

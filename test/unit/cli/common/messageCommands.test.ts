@@ -20,9 +20,18 @@ describe('describeFindingCommands', () => {
     ]);
   });
 
-  it('names the earlier messages that the reset also skips', () => {
-    const [, skip = ''] = describeFindingCommands({ ...finding, evidence: { uncommittedBefore: 3 } }, {});
-    assert.match(skip, /^To skip it and the uncommitted messages from offset 4, .* --to 8$/);
+  it('reads the suspects, and offers no skip', () => {
+    const range = { topic: 'orders', partition: 2, first: 4, last: 7 };
+    const describeFor = (...suspects: readonly (typeof range)[]) =>
+      describeFindingCommands({ ...finding, evidence: { suspects } }, {});
+    assert.deepEqual(describeFor(range), [
+      'To read them, run: eddy read orders --partition 2 --from 4 --to 8',
+    ]);
+    assert.deepEqual(describeFor(range, { ...range, partition: 0, first: 1 }, { ...range, topic: 'fees' }), [
+      'To read those in orders, run: eddy read orders --from 1 --where "partition == 2 && offset >= 4 && offset <= 7 || partition == 0 && offset >= 1 && offset <= 7"',
+      'To read those in fees, run: eddy read fees --partition 2 --from 4 --to 8',
+    ]);
+    assert.deepEqual(describeFor(), []);
   });
 
   it('has no commands for another rule', () => {

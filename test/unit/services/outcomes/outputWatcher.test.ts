@@ -30,16 +30,16 @@ describe('OutputWatcher', () => {
     assert.deepEqual(outputs.missingTopics, ['ordr-error']);
     offsets.pop();
     await assert.rejects(watcher.read(groups), /failure topic order-error could not be read/);
-    return [outputs.writtenTopics.get('billing'), outputs.statedFailure?.offset];
+    return [outputs.writtenTopics.get('billing'), outputs.statedFailures[0]?.first];
   }
 
   it("lists only the new writes of the group's process, whatever their client ID", async () => {
     assert.deepEqual(await readAfter({ process: own, clientId: 'producer-1' }), [[topic], 4]);
   });
 
-  it('ignores the writes of another process, and those of Eddy', async () => {
-    assert.deepEqual(await readAfter({ process: other }), [[], undefined]);
-    assert.deepEqual(await readAfter({ clientId: 'eddy' }), [[], undefined]);
+  it('counts the failures that another process or Eddy has written, but not as output', async () => {
+    assert.deepEqual(await readAfter({ process: other }), [[], 4]);
+    assert.deepEqual(await readAfter({ clientId: 'eddy' }), [[], 4]);
   });
 
   it('uses the client ID if a process is unknown, unless it is the default of a library', async () => {
@@ -47,8 +47,9 @@ describe('OutputWatcher', () => {
     assert.deepEqual(await readAfter({}, { clientId: 'kafkajs' }), [[], 4]);
   });
 
-  it('counts a failure if its writer cannot be excluded', async () => {
-    assert.deepEqual(await readAfter({ process: other, clientId: 'mail' }, { hasProcess: false }), [[], 4]);
-    assert.deepEqual(await readAfter({ topic: undefined }), [[], 4]);
+  it('does not list the internal topics of Kafka Streams', async () => {
+    for (const name of ['billing-totals-changelog', 'billing-KSTREAM-MAP-0000000001-repartition'])
+      assert.deepEqual(await readAfter({ process: own, topic: name }), [[], 4]);
+    assert.deepEqual(await readAfter({ process: own, topic: 'price-changelog' }), [['price-changelog'], 4]);
   });
 });

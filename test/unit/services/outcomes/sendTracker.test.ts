@@ -356,7 +356,7 @@ describe('SendTracker with a group that stops', () => {
 
   it('offers a skip only for a message that blocked the group before it stopped', async () => {
     const blockingAt = async (progress: Partial<PartitionProgress>) => {
-      await progressAt(1, progress);
+      await progressAt(1, { waiting: 1, ...progress });
       return tracker.progress[0]?.groups[0]?.blocking?.offset;
     };
     assert.equal(await blockingAt({ status: 'stopped' }), undefined);
@@ -364,6 +364,15 @@ describe('SendTracker with a group that stops', () => {
     assert.equal(await blockingAt({ status: 'retrying' }), 2);
     assert.equal(await blockingAt({ status: 'stopped' }), 2);
     assert.equal(await blockingAt({ status: 'stopped', next: 0 }), undefined);
+  });
+
+  it('names the received messages instead of a skip if the group has stopped after several', async () => {
+    await progressAt(1, { status: 'retrying', waiting: 1 });
+    service.clientId = undefined;
+    const fact = { type: 'departed', cause: 'left', at: 1, offset: 2, count: 3 } as const;
+    await progressAt(2, { status: 'stopped', fact, waiting: 3, receivedUntil: 5 });
+    assert.deepEqual(tracker.progress[0]?.groups[0]?.suspects, [{ topic, partition: 0, first: 2, last: 4 }]);
+    assert.equal(tracker.progress[0]?.groups[0]?.blocking, undefined);
   });
 
   it('reports a group that has received the message as interrupted', async () => {
@@ -516,6 +525,16 @@ describe('A copy without a known original', () => {
     service.committed = 3;
     await findDoubtAt(5_000, 4_900);
     assert.equal(await findDoubtAt(5_100, 4_900), 4_900);
+  });
+
+  it('counts after the next commit of a group that commits each fetch', async () => {
+    const groupIds = [service.group.groupId];
+    failures = { ...failures, earlyCommitters: groupIds, fetchCommitters: groupIds };
+    service.end = 4;
+    service.committed = 4;
+    await progressAt(1_000);
+    assert.equal(tracker.progress[0]?.groups[0]?.mayBeHandling, true);
+    assert.equal(await findDoubtAt(30_000, 25_000), 25_000);
   });
 
   it('counts until the next commit of a group that commits before its handler ends', async () => {

@@ -1,5 +1,6 @@
 /** Tests the evidence that links a dead letter to a message by its time. */
 import assert from 'node:assert/strict';
+import { getClientFamily } from '../../../../../src/cluster/diagnosis/clientFamily.ts';
 import { HistoryScenario } from '../historyScenario.ts';
 
 const message = { topic: 'orders', partition: 0, offset: 0 };
@@ -29,24 +30,38 @@ describe('DeliveryHistory.wasProcessing', () => {
     assert.deepEqual(results, ['1,false', '1,true', '1,true']);
   });
 
-  for (const [family, clientId, isEarly] of [
-    ['librdkafka', 'shop', true],
-    ['platformatic', 'shop', true],
-    ['go', 'shop@laptop (github.com/segmentio/kafka-go)', true],
-    ['python', 'aiokafka-0.15.0', true],
-    ['python', 'kafka-python-3.0.13', false],
-    ['python', 'faust-0.15.6', false],
-    ['go', 'kgo', false],
-    ['go', 'sarama', false],
-    ['kafkajs', 'kafkajs', false],
-    ['java', 'consumer-billing-1', false],
+  for (const [family, clientId, expected] of [
+    ['librdkafka', 'shop', 'known'],
+    ['platformatic', 'shop', 'eachFetch'],
+    ['go', 'shop@laptop (github.com/segmentio/kafka-go)', 'known'],
+    ['python', 'aiokafka-0.15.0', 'known'],
+    [getClientFamily('faststream-0.7.9'), 'faststream-0.7.9', 'known'],
+    ['unknown', 'shop', 'suspected'],
+    ['python', 'shop', 'suspected'],
+    ['python', 'kafka-python-3.0.13', 'suspected'],
+    ['go', 'kgo', undefined],
+    ['go', 'sarama', undefined],
+    ['go', 'shop', undefined],
+    ['kafkajs', 'kafkajs', undefined],
+    ['java', 'consumer-billing-1', undefined],
+    ['eddy', 'eddy', undefined],
   ] as const)
-    it(`${isEarly ? 'expects' : 'does not expect'} early commits from ${family} as ${clientId}`, () => {
+    it(`classifies early commits from ${family} as ${clientId}: ${expected ?? 'none'}`, () => {
       const { history } = new HistoryScenario();
       const client = { connectionId: 1, clientId, family };
       history.observe({ type: 'commitSent', at: 0, client, groupId: 'billing', ...message });
-      assert.equal(history.earlyCommitters.has('billing'), isEarly);
+      assert.equal(history.earlyCommitters.get('billing'), expected);
     });
+
+  it('lasts beyond later commits only for a client that commits each fetch', () => {
+    const results = (['known', 'eachFetch'] as const).map((kind) => {
+      const scenario = new HistoryScenario();
+      scenario.start().fetch(0, 2).commit(2);
+      scenario.history.earlyCommitters.set('billing', kind);
+      return scenario.history.wasProcessing(message, (at) => at - scenario.cluster.now - 5_000);
+    });
+    assert.deepEqual(results, [false, true]);
+  });
 
   it('needs one group that has received the message', () => {
     const scenario = new HistoryScenario();

@@ -1,8 +1,5 @@
 import assert from 'node:assert/strict';
-import {
-  findBlockingMessages,
-  findSkippableMessage,
-} from '../../../../../src/cluster/diagnosis/progress/findBlockingMessages.ts';
+import { findBlockingMessages } from '../../../../../src/cluster/diagnosis/progress/findBlockingMessages.ts';
 import type { PartitionProgress } from '../../../../../src/cluster/diagnosis/progress/groupProgress.ts';
 import { summarizeProgress } from '../../../../../src/cluster/diagnosis/progress/summarizeProgress.ts';
 import { FakeGroupService } from '../../../client/groups/fakeGroupService.ts';
@@ -33,32 +30,6 @@ function createGroup(changes: readonly Change[]) {
   );
   return { ...group, progress: { groupId: group.groupId, ...summarizeProgress(partitions), partitions } };
 }
-
-describe('findSkippableMessage', () => {
-  const fetched = { position: 3, waiting: 1 };
-  const killed: Change = { status: 'stopped', fact: { type: 'disconnected', at: 0 }, ...fetched };
-  const cases: readonly (readonly [string, readonly Change[], number | undefined])[] = [
-    ['finds the message of a consumer that has left', [{ status: 'stopped' }, departed('left')], 1],
-    ['finds the message of a killed member', [{ ...killed, position: 2 }, killed], 1],
-    ['finds the oldest of several', [20_000, 20_005].map((ageMs) => ({ ...received(ageMs), ...fetched })), 1],
-    ['ignores a working group', [fetched], undefined],
-    ['ignores the message before a retried one', [{ ...retried(3), ...fetched }], undefined],
-  ];
-  for (const [title, changes, expected] of cases)
-    it(title, () => assert.equal(findSkippableMessage(createGroup(changes))?.partition, expected));
-
-  it('finds the retried message that the note of the group names', () => {
-    const larger = { ...retried(2), ...fetched, waiting: 9, oldestAgeMs: 20_000 };
-    const selected = [20_000, 20_005].map((oldestAgeMs) => {
-      const group = createGroup([{ ...larger, waiting: 1, oldestAgeMs }, larger]);
-      return { noted: group.progress.subject?.partition, skipped: findSkippableMessage(group)?.partition };
-    });
-    assert.deepEqual(selected, [
-      { noted: 1, skipped: 1 },
-      { noted: 0, skipped: 0 },
-    ]);
-  });
-});
 
 describe('findBlockingMessages', () => {
   const cases: readonly (readonly [string, readonly Change[], readonly number[]])[] = [

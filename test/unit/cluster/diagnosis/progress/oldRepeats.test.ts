@@ -1,7 +1,10 @@
 /** Tests that a message is not blamed for fetches that were no attempts to process it. */
 import assert from 'node:assert/strict';
-import { findSkippableMessage } from '../../../../../src/cluster/diagnosis/progress/findBlockingMessages.ts';
 import type { GroupProgress } from '../../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import {
+  findSkippableMessage,
+  findSuspects,
+} from '../../../../../src/cluster/diagnosis/progress/singleOutMessage.ts';
 import { HistoryScenario, repeat } from '../historyScenario.ts';
 import { PlayedConnection } from '../playedConnection.ts';
 import { readGroups, summarize } from '../summarizeGroup.ts';
@@ -71,10 +74,12 @@ describe('A backlog that was fetched again after poll timeouts', () => {
     assert.deepEqual(findSkippableMessage({ progress: measure() }), { ...partitions[1], offset: 0 });
   });
 
-  it('has no message to skip after a skip, until the group has run again', () => {
+  it('has no message to skip until the consumer retries one', () => {
     const consumer = timeOut();
-    assert.ok(findSkippableMessage({ progress: measure() }));
+    assert.equal(findSkippableMessage({ progress: measure() }), undefined);
+    assert.equal(findSuspects({ progress: measure() })?.length, 2);
     consumer.commitAsNonMember(1);
+    assert.equal(findSuspects({ progress: measure() }), undefined);
     assert.equal(findSkippableMessage({ progress: measure() }), undefined);
     const restarted = scenario.start().fetch(1, 500);
     assert.equal(measure().partitions[0]?.status, 'reading');

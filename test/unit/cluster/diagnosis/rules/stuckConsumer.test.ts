@@ -69,12 +69,36 @@ describe('stuck-consumer', () => {
     assert.match(findOnly(scenario, 'stuck-consumer').fix, /log\. Skip the message only if/);
   });
 
-  it('counts the uncommitted messages before a differing one', () => {
+  it('offers no skip past the uncommitted messages before a differing one', () => {
     const scenario = caughtUp('kafkajs').publish(2).poison();
     repeat(5, () => scenario.fetch(24).run(4));
     const [finding = assert.fail('no finding')] = scenario.cluster.run();
     const { subject, evidence } = finding.evidence as Problem<StuckEvidence>;
     assert.deepEqual([subject.offset, evidence.uncommittedBefore], [26, 2]);
+    assert.match(
+      findOnly(scenario, 'stuck-consumer').fix,
+      /^A skip would also drop .* offsets 24 to 26\. Catch/,
+    );
+  });
+
+  it('offers a skip in a crash loop only for the only uncommitted message', () => {
+    const fixes = [1, 3].map((count) => {
+      const scenario = caughtUp('java').publish(count).fetch(24);
+      repeat(4, () => scenario.stop().start().fetch(24).run(5));
+      // The new consumer has not fetched yet.
+      scenario.stop().start().run(1);
+      return findOnly(scenario, 'stuck-consumer').fix;
+    });
+    assert.deepEqual(fixes, [
+      "Check the consumer's log. Skip the message only if the consumer fails on it.",
+      "Check the consumer's log for a failure on one of these messages: orders, partition 0, offsets 24 to 26.",
+    ]);
+  });
+
+  it('offers a skip for a retried message before others', () => {
+    const scenario = caughtUp('kafkajs').publish(3);
+    repeat(5, () => scenario.fetch(24).run(4));
+    assert.match(findOnly(scenario, 'stuck-consumer').fix, /Skip the message only if/);
   });
 
   it('names the message that has waited longest if each retry also fetches other partitions', () => {

@@ -182,7 +182,7 @@ describe('LiveFindings', () => {
 describe('listFindingActions', () => {
   it('offers the actions that the subject, the cluster and the workspace allow', () => {
     const list = (place: Subject, context: ActionContext) =>
-      listFindingActions('stuck-consumer', place, context).join(' ');
+      listFindingActions({ rule: 'stuck-consumer', subject: place, evidence: {} }, context).join(' ');
     assert.equal(list(subject, permissions), 'openMessage skipMessage goToCode resetOffsets disableRule');
     assert.equal(list({ ...subject, offset: undefined }, permissions), 'goToCode disableRule');
     const missing = { ...subject, offset: undefined, missingTopics: ['orders'] };
@@ -196,9 +196,18 @@ describe('listFindingActions', () => {
     assert.equal(list({ role: 'producer' }, permissions), 'disableRule');
   });
 
+  it('offers no skip if other messages can have failed', () => {
+    const evidence = { suspects: [{ topic: 'orders', partition: 0, first: 3, last: 6 }] };
+    const actions = listFindingActions({ rule: 'stuck-consumer', subject, evidence }, permissions);
+    assert.equal(actions.join(' '), 'openMessage goToCode resetOffsets disableRule');
+  });
+
   it('offers a reset only for skipped messages, and after the code that skips them', () => {
     const list = (rule: string) =>
-      listFindingActions(rule, { ...subject, offset: undefined }, permissions).join(' ');
+      listFindingActions(
+        { rule, subject: { ...subject, offset: undefined }, evidence: {} },
+        permissions,
+      ).join(' ');
     for (const rule of ['skipped-messages', 'ignored-commits'])
       assert.equal(list(rule), 'goToCode resetOffsets disableRule');
     for (const rule of ['unknown-topic', 'never-commits', 'poll-timeout'])

@@ -98,7 +98,27 @@ describe('group snapshot', () => {
     assert.deepEqual([progress?.label, progress?.isWarning, pace], ['retrying', true, null]);
     assert.match(progress?.note ?? '', /Received offset 7 repeatedly \(10 times\)/);
     assert.deepEqual([message, partitions[0]?.position], [{ topic: topicName, partition: 0, offset: 7 }, 9]);
-    assert.equal(sampleGroupTopicSnapshot({}, failing).canSkipMessage, true);
+    const retried = sampleGroupTopicSnapshot(
+      {
+        partitions: [
+          {
+            topic: topicName,
+            partition: 0,
+            start: 0,
+            end: 9,
+            committed: 7,
+            lag: 2,
+            removed: 0,
+            memberId: undefined,
+          },
+        ],
+      },
+      { ...failing, redeliveries: [{ ...fact, hasSeek: true }] },
+    );
+    assert.deepEqual([retried.canSkipMessage, retried.suspectsNote], [true, undefined]);
+    const restarted = sampleGroupTopicSnapshot({}, failing);
+    assert.equal(restarted.canSkipMessage, false);
+    assert.match(restarted.suspectsNote ?? '', /partition 0, offsets 7 to 8/);
     assert.equal(snapshot.canSkipMessage, false);
   });
 

@@ -58,7 +58,7 @@ describe('ProgressSession', () => {
       get snapshot() {
         return {
           cluster: { topics },
-          groups: [withProgress(service.group, { status })],
+          groups: [withProgress(service.group, { status, waiting: 1 })],
         } as unknown as ClusterSnapshot;
       },
     };
