@@ -83,6 +83,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'analysis/workspace/model',
     'analysis/workspace/settingsBundle.ts',
     'cluster/diagnosis',
+    'formats/messages',
     'formats/kafkaFile',
     'formats/naming',
     'formats/schema',
@@ -156,6 +157,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'cluster/server',
   ],
   mcp: [
+    'services/clusters',
     'services/lint',
     'services/project',
     'services/run',

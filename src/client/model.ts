@@ -6,6 +6,7 @@
 import type { Completeness } from '../base/kafka/completeness.ts';
 import type { TopicPartition } from '../base/kafka/topicPartition.ts';
 import type { GroupProgress } from '../cluster/diagnosis/progress/groupProgress.ts';
+import type { ProjectGuard } from './produce/projectGuard.ts';
 
 /**
  * A cluster's address, name and credentials. It contains secrets, so never store, show or log it as a whole.
@@ -27,6 +28,8 @@ export interface ClusterProfile {
   readonly readOnlyReason?: string | undefined;
   /** Awaited before each request that can change the cluster. */
   readonly beforeWrite?: (() => Promise<void>) | undefined;
+  /** Checks all publishing against the cluster file. Every connection of a front end has one. */
+  readonly projectGuard?: ProjectGuard | undefined;
   /** If true, every new connection fails with `READ_ONLY` unless its broker belongs to an Eddy cluster. */
   readonly requiresEddy?: boolean;
   readonly schemaRegistry?: RegistryProfile;

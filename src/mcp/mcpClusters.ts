@@ -1,4 +1,5 @@
 /** Resolves cluster names to connections. It joins the editor's cluster, or starts one for this server. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { TaskQueue } from '../base/async/taskQueue.ts';
@@ -6,6 +7,7 @@ import { ClusterClient } from '../client/clusterClient.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import type { ClusterProfile, ClusterSecurity } from '../client/model.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
+import { createFolderGuard } from '../services/clusters/folderGuard.ts';
 import { getFolderIndex } from '../services/lint/folderIndexes.ts';
 import { serversVariable } from '../services/project/clusterVariables.ts';
 import { type EditorCluster, findEditorCluster } from '../services/project/editorCluster.ts';
@@ -14,6 +16,7 @@ import {
   type LoadedClusterFile,
   loadClusterFile,
 } from '../services/project/loadClusterFile.ts';
+import { readDeclarations } from '../services/project/readDeclarations.ts';
 import { WorkspaceFindingsReader } from '../services/project/workspaceFindingsReader.ts';
 import type { Secrets } from './secrets.ts';
 
@@ -67,7 +70,7 @@ export class McpClusters {
   constructor(sources: ClusterSources, secrets: Secrets) {
     this.#sources = sources;
     this.#secrets = secrets;
-    this.remotes = sources.remoteClusters.map((profile) => this.#connect(profile));
+    this.remotes = sources.remoteClusters.map((profile) => this.#connect(profile, 'user'));
   }
 
   /** Starts the embedded cluster if it is requested for the first time. */
@@ -132,13 +135,19 @@ export class McpClusters {
       throw new Error(
         'The editor\'s cluster has restarted with other addresses. Call cluster with action "start", and restart the application with the new addresses.',
       );
-    await this.loadFile(editor.clusterFile);
+    await this.#loadValidParts(editor.clusterFile);
     return await this.#use('editor', editor);
+  }
+
+  /** Like `loadFile`, but a file with errors does not prevent joining a cluster. A start rejects it. */
+  async #loadValidParts(path: string | undefined): Promise<void> {
+    this.#file = await readDeclarations(path);
+    await this.#secrets.addProject(this.#sources.root, this.#file, embeddedName);
   }
 
   async #start(): Promise<EmbeddedCluster> {
     const clusterFile = await findClusterFile(this.#sources.root);
-    await this.loadFile(clusterFile);
+    await this.#loadValidParts(clusterFile);
     const { servers, registryUrl, security, isJoined, close } = await this.#sources.startCluster(clusterFile);
     const address = { bootstrapServers: servers.split(','), registryUrl, security, clusterFile };
     return await this.#use(isJoined ? 'user' : 'server', address, close);
@@ -151,13 +160,16 @@ export class McpClusters {
   ): Promise<EmbeddedCluster> {
     const { bootstrapServers, security, registryUrl: url } = address;
     const profile = { id: embeddedName, name: embeddedName, bootstrapServers, security };
-    const handle = this.#connect({ ...profile, ...(url !== undefined && { schemaRegistry: { url } }) });
+    const handle = this.#connect(
+      { ...profile, ...(url !== undefined && { schemaRegistry: { url } }) },
+      owner,
+    );
     await this.#embedded?.close();
     this.#embedded = { ...handle, owner, address, close: () => handle.service.close().finally(stop) };
     return this.#embedded;
   }
 
-  #connect(profile: ClusterProfile): ClusterHandle {
+  #connect(profile: ClusterProfile, owner: EmbeddedCluster['owner']): ClusterHandle {
     const { name, schemaRegistry } = profile;
     const { readOnlyReason } = this.#sources;
     const readOnly = profile.readOnly === true || readOnlyReason !== undefined;
@@ -165,14 +177,21 @@ export class McpClusters {
     const reason =
       readOnlyReason ??
       `The cluster "${name}" is read-only. Use the embedded cluster. Only the user can allow changes, with --allow-writes in the server's configuration.`;
-    const service = new ClusterClient({
-      profile: readOnly ? { ...profile, readOnly, readOnlyReason: reason } : profile,
+    const projectGuard = createFolderGuard({
+      folder: this.#sources.root,
+      isOwn: owner !== 'user',
+      getCluster: () => ({ service, registry }),
+      describeApply: () => describeApply(owner, profile),
     });
+    const service: ClusterClient = new ClusterClient({
+      profile: { ...profile, ...(readOnly && { readOnly, readOnlyReason: reason }), projectGuard },
+    });
+    const registry = schemaRegistry && new RegistryClient(schemaRegistry, readOnly ? reason : undefined);
     return {
       name,
       isEmbedded: name === embeddedName,
       service,
-      registry: schemaRegistry && new RegistryClient(schemaRegistry, readOnly ? reason : undefined),
+      registry,
       findings: new WorkspaceFindingsReader(service, {
         disabledRules: () => this.#file?.content.disabledRules ?? [],
         checkTypeId: (query) => getFolderIndex(query.root).checkTypeId(query),
@@ -180,4 +199,15 @@ export class McpClusters {
       }),
     };
   }
+}
+
+/** An agent applies the file only to the cluster that this server has started. */
+export function describeApply(
+  owner: EmbeddedCluster['owner'],
+  { bootstrapServers }: Pick<ClusterProfile, 'bootstrapServers'>,
+): string {
+  if (owner === 'server') return 'To apply the file, call cluster with action "apply".';
+  const command =
+    owner === 'editor' ? 'Apply Cluster File' : `eddy apply --bootstrap-servers ${bootstrapServers[0]}`;
+  return `The user runs this cluster. Ask the user to run "${command}".`;
 }

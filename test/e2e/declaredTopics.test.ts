@@ -93,7 +93,7 @@ describe('a project with a cluster file', function () {
       await closeDialog(page, 'Cancel'),
       /declares the topic .*parcel.*, which does not exist yet/,
     );
-    await toast('No message was published').waitFor();
+    await toast('To apply the file').waitFor();
     assert.equal((await new RawClient(editor.port).topics()).includes(parcel), false);
     await lens('Publish message').first().click();
     await closeDialog(page, 'Apply');
@@ -138,6 +138,22 @@ describe('a project with a cluster file', function () {
     await dashboard.locator('.sends .item').first().waitFor();
     await waitForEqual(async () => (await new RawClient(editor.port).read(topic)).length, 1);
     await assertAvro(topic);
+    await runCommand(page, 'View: Close All Editors');
+  });
+
+  it('stops only the topic whose entry has a typo, and opens the line', async () => {
+    const { page } = editor;
+    const valid = JSON.stringify(content, undefined, 2);
+    editor.writeFile(clusterFilePath, valid.replace(`"${parcel}": {`, `"${parcel}": { "partitons": 2,`));
+    editor.writeFile('typo.kafka', `${toBlock(stock)}\n###\n\n${toBlock(parcel)}`);
+    await openFile(page, 'typo.kafka');
+    await lens('Publish message').first().click();
+    await lens('offset').waitFor();
+    await lens('Publish message').last().click();
+    await toast('Correct line').waitFor();
+    await page.locator('.view-line:visible', { hasText: 'partitons' }).waitFor();
+    assert.equal((await new RawClient(editor.port).read(parcel)).length, 1);
+    editor.writeFile(clusterFilePath, valid);
     await runCommand(page, 'View: Close All Editors');
   });
 

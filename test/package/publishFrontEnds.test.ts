@@ -10,8 +10,19 @@ import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
 import { partitionForKey } from '../../src/client/produce/send/partitioner.ts';
+import { eventually } from '../conformance/support.ts';
+import { useFolderFixture } from '../integration/cli/ui/folderFixture.ts';
 import { connectMcp, type McpSession } from './mcpClient.ts';
-import { type InputMessage, publishWays, readStored, type WayName } from './publishWays.ts';
+import {
+  type InputMessage,
+  publishWays,
+  readStored,
+  runEddy,
+  toDraft,
+  type WayInput,
+  type WayName,
+  writeKafkaFile,
+} from './publishWays.ts';
 
 interface Expectation {
   readonly output?: string;
@@ -135,22 +146,25 @@ async function check(name: WayName, topic: string, input: PublishCase): Promise<
   );
 }
 
-describe('publishing in every front end', () => {
-  before(async () => {
-    folder = mkdtempSync(join(tmpdir(), 'eddy-front-ends-'));
-    mkdirSync(join(folder, '.eddy'));
-    writeFileSync(join(folder, '.eddy/cluster.json'), '{"brokers":1}');
-    mcp = await connectMcp(folder);
-    const started = JSON.stringify(await mcp.call('cluster', { action: 'start' }));
-    const [address = ''] = /127\.0\.0\.1:\d+/.exec(started) ?? [];
-    client = new ClusterClient({ profile: { id: 'test', name: 'test', bootstrapServers: [address] } });
-  });
+async function startProject(clusterFile: string): Promise<void> {
+  folder = mkdtempSync(join(tmpdir(), 'eddy-front-ends-'));
+  mkdirSync(join(folder, '.eddy'));
+  writeFileSync(join(folder, '.eddy/cluster.json'), clusterFile);
+  mcp = await connectMcp(folder);
+  const started = JSON.stringify(await mcp.call('cluster', { action: 'start' }));
+  const [address = ''] = /127\.0\.0\.1:\d+/.exec(started) ?? [];
+  client = new ClusterClient({ profile: { id: 'test', name: 'test', bootstrapServers: [address] } });
+}
 
-  after(async () => {
-    await client.close();
-    await mcp.close();
-    rmSync(folder, { recursive: true, force: true });
-  });
+async function stopProject(): Promise<void> {
+  await client.close();
+  await mcp.close();
+  rmSync(folder, { recursive: true, force: true });
+}
+
+describe('publishing in every front end', () => {
+  before(() => startProject('{"brokers":1}'));
+  after(stopProject);
 
   it('applies the partitioner and compression arguments of the MCP tools', async () => {
     const topic = 'hashed';
@@ -173,3 +187,248 @@ describe('publishing in every front end', () => {
     for (const name of Object.keys(publishWays) as WayName[])
       it(`${name} ${input.title}`, () => check(name, `${name}-${index}`, input));
 });
+
+interface FileCase {
+  readonly title: string;
+  /** Returns the text that a pull gives the cluster file. */
+  toFile(topic: string): string;
+  readonly hasRegistry?: false;
+  /** By default, the topic exists and is empty. */
+  readonly topicState?: 'missing' | 'filled';
+  /** If undefined, the message is stored. `APPLY` stands for the front end's way to apply the file. */
+  readonly error?: string;
+  /** True if the error does not stop a tombstone, which needs no subject. */
+  readonly allowsTombstone?: true;
+}
+
+const toSchemas = (topic: string, entry: unknown = 'item.avsc') =>
+  JSON.stringify({ schemas: { [`${topic}-value`]: entry } });
+const toTypo = (topic: string) => `{"topics":{\n"${topic}":{"partitons":2}}}`;
+
+const fileCases: readonly FileCase[] = [
+  {
+    title: 'stops at a missing topic',
+    toFile: (topic) => JSON.stringify({ topics: { [topic]: { partitions: 2 } } }),
+    topicState: 'missing',
+    error: 'declares the topic .*, which does not exist yet.*APPLY',
+  },
+  {
+    title: 'stops at a missing subject',
+    toFile: toSchemas,
+    error: 'declares the subject .*-value, which is not registered yet.*APPLY',
+    allowsTombstone: true,
+  },
+  {
+    title: 'names the restart if there is no registry',
+    toFile: toSchemas,
+    hasRegistry: false,
+    error: 'declares the subject .*has no schema registry. Restart it',
+    allowsTombstone: true,
+  },
+  { title: "stops at a typo in the topic's entry", toFile: toTypo, error: 'Correct line 2 .*partitons' },
+  {
+    title: "stops at an invalid entry of the topic's subject",
+    toFile: (topic) => toSchemas(topic, 7),
+    error: 'Correct line 1 ',
+  },
+  {
+    title: 'ignores a typo in the entry of a topic with a longer name',
+    toFile: (topic) => toTypo(`${topic}-2`),
+  },
+  { title: 'ignores an invalid value of another key', toFile: () => '{"brokers":"many"}' },
+  {
+    title: 'stops at an empty topic after a syntax error',
+    toFile: () => '{\n\n<<<<<<< HEAD\n}',
+    error: 'Correct line 3 ',
+    allowsTombstone: true,
+  },
+  {
+    title: 'stops at an empty topic after an unknown key',
+    toFile: () => '{"shemas":{}}',
+    error: 'Correct line 1 .*shemas',
+    allowsTombstone: true,
+  },
+  {
+    title: 'publishes to a topic with messages after a syntax error',
+    toFile: () => '{,',
+    topicState: 'filled',
+  },
+];
+
+for (const hasRegistry of [true, false])
+  describe(`publishing after a pull, ${hasRegistry ? 'with' : 'without'} a registry`, () => {
+    const { open } = useFolderFixture();
+    const writeClusterFile = (text: string) => writeFileSync(join(folder, '.eddy/cluster.json'), text);
+    const writeSchema = (...names: readonly string[]) => {
+      const fields = names.map((name) => ({ name, type: 'int', default: 0 }));
+      writeFileSync(join(folder, 'item.avsc'), JSON.stringify({ type: 'record', name: 'Item', fields }));
+    };
+
+    before(async () => {
+      await startProject(JSON.stringify({ brokers: 1, schemaRegistry: hasRegistry }));
+      writeSchema('id');
+    });
+    after(stopProject);
+
+    /** Publishes on the connection of `eddy ui`. */
+    async function publishInDashboard(
+      name: 'form' | 'fileDialog' | 'openFile',
+      input: WayInput,
+    ): Promise<string> {
+      const { cluster, openTab } = await open(client.profile, { folder });
+      const { service, registry } = await eventually('the connection', () => cluster.access.current);
+      if (name !== 'form')
+        return await publishWays[name].publish({ ...input, client: service, registry } as WayInput);
+      const tab = openTab();
+      await tab.session.receive({ type: 'ready', view: 'publish' });
+      for (const message of input.messages)
+        await tab.session.receive({
+          type: 'publish',
+          id: 'a',
+          draft: toDraft(input.topic, message),
+          setsUp: true,
+        });
+      return JSON.stringify(tab.last('draftProblems') ?? '');
+    }
+
+    const command = 'eddy apply --bootstrap-servers 127';
+    const ways = {
+      commandLine: { publish: publishWays.commandLine.publish, apply: command },
+      kafkaFile: { publish: publishWays.kafkaFile.publish, apply: command },
+      mcp: { publish: publishWays.mcp.publish, apply: 'call cluster with action' },
+      mcpRun: { publish: publishWays.mcpRun.publish, apply: 'call cluster with action' },
+      form: { publish: (input: WayInput) => publishInDashboard('form', input), apply: command },
+      fileDialog: { publish: (input: WayInput) => publishInDashboard('fileDialog', input), apply: command },
+      openFile: { publish: (input: WayInput) => publishInDashboard('openFile', input), apply: command },
+    };
+    const toInput = (topic: string, value: string | null, isRejected = false): WayInput => ({
+      ...{ folder, mcp, client, topic, configs: {}, isRejected },
+      messages: [{ key: 'k', value }],
+    });
+    const createTopic = (name: string) => client.createTopic({ name, partitions: 1, replicationFactor: 1 });
+    const exists = async (topic: string) =>
+      (await client.metadata()).topics.some(({ name }) => name === topic);
+
+    for (const [index, fileCase] of fileCases.entries()) {
+      const { title, toFile, topicState, error, allowsTombstone } = fileCase;
+      if ((fileCase.hasRegistry ?? true) !== hasRegistry) continue;
+      for (const [name, { publish, apply }] of Object.entries(ways))
+        it(`${name} ${title}`, async () => {
+          const topic = `${name}-${index}`;
+          if (topicState !== 'missing') await createTopic(topic);
+          if (topicState === 'filled') await client.produce([{ topic, value: Buffer.from('{"id":0}') }]);
+          writeClusterFile(toFile(topic));
+          const output = await publish(toInput(topic, '{"id":1}', error !== undefined));
+          if (error !== undefined) assert.match(output, new RegExp(error.replace('APPLY', apply)));
+          if (topicState === 'missing') return assert.equal(await exists(topic), false);
+          if (allowsTombstone) await publish(toInput(topic, null));
+          const values = (await readStored(client, topic)).map(({ value }) => value?.toString() ?? null);
+          assert.equal(values.includes('{"id":1}'), error === undefined, output);
+          assert.equal(values.includes(null), allowsTombstone === true, output);
+        });
+    }
+    if (!hasRegistry) return;
+
+    for (const [name, { publish, apply }] of Object.entries(ways))
+      it(`${name} encodes after the file is applied, and names that step after an edit of the schema`, async () => {
+        const topic = `${name}-edited`;
+        writeSchema('id');
+        writeClusterFile(
+          JSON.stringify({ topics: { [topic]: { partitions: 1 } }, ...JSON.parse(toSchemas(topic)) }),
+        );
+        assert.match(
+          JSON.stringify(await mcp.call('cluster', { action: 'apply' })),
+          new RegExp(`create.*${topic}`),
+        );
+        await publish(toInput(topic, '{"id":1}'));
+        assert.doesNotMatch(await publish(toInput(topic, '{"size":1}', true)), /not registered yet/);
+        writeSchema('id', 'size');
+        const output = await publish(toInput(topic, '{"size":1}', true));
+        assert.match(output, new RegExp(`current version of item.avsc is not registered yet.*${apply}`));
+        assert.doesNotMatch(output, /allow-mismatch|unchanged/);
+        assert.deepEqual(
+          (await readStored(client, topic)).map(({ value }) => value?.[0]),
+          [0],
+        );
+      });
+
+    it('sends a stated format despite a missing subject or a syntax error', async () => {
+      await createTopic('stated');
+      for (const text of ['{,', toSchemas('stated')]) {
+        writeClusterFile(text);
+        await mcp.call('publish', {
+          topic: 'stated',
+          valueFormat: 'string',
+          messages: [{ key: 'k', value: 'a' }],
+        });
+      }
+      assert.equal((await readStored(client, 'stated')).length, 2);
+    });
+
+    it('does not create a declared topic for a stated format', async () => {
+      writeClusterFile('{"topics":{"absent":{}}}');
+      const request = {
+        topic: 'absent',
+        keyFormat: 'string',
+        valueFormat: 'string',
+        messages: [{ value: 'a' }],
+      };
+      assert.match(await mcp.fail('publish', request), /declares the topic absent/);
+      assert.equal(await exists('absent'), false);
+    });
+
+    it("applies another project's file only if it has the port of the cluster", async () => {
+      const other = join(folder, 'other');
+      mkdirSync(join(other, '.eddy'), { recursive: true });
+      const port = Number(client.profile.bootstrapServers[0]?.split(':')[1]);
+      const publish = (filePort: number) => {
+        writeFileSync(
+          join(other, '.eddy/cluster.json'),
+          JSON.stringify({ port: filePort, topics: { shared: {} } }),
+        );
+        return publishWays.commandLine.publish({ ...toInput('shared', 'a'), folder: other });
+      };
+      assert.match(await publish(port), /declares the topic shared/);
+      await publish(port + 1);
+      assert.equal((await readStored(client, 'shared')).length, 1);
+    });
+
+    it('creates a topic as declared, except for the options of the command', async () => {
+      const configs = { 'cleanup.policy': 'compact', 'retention.ms': 60_000 };
+      writeClusterFile(
+        JSON.stringify({ topics: { made: { partitions: 4, configs }, wrong: { partitons: 1 } } }),
+      );
+      const input = toInput('made', null);
+      const output = await runEddy(
+        input,
+        'topic',
+        'create',
+        'made',
+        '--set',
+        'retention.ms=5000',
+        '--format',
+        'json',
+      );
+      assert.match(output, /"partitions": ?4.*"cleanup.policy": ?"compact",\s*"retention.ms": ?"5000"/s);
+      assert.match(await runEddy(input, 'topic', 'create', 'wrong'), /Correct line 1 /);
+      assert.equal(await exists('wrong'), false);
+    });
+
+    it('resets only if the seeds have their subject, and creates their topic as declared', async () => {
+      await createTopic('bystander');
+      await client.produce([{ topic: 'bystander', value: Buffer.from('a') }]);
+      const input = toInput('seeded', '{"id":1}');
+      const content = { topics: { seeded: { partitions: 2 } }, seed: [writeKafkaFile(input)] };
+      writeClusterFile(JSON.stringify({ ...content, ...JSON.parse(toSchemas('seeded')) }));
+      assert.match(await runEddy(input, 'reset'), /declares the subject seeded-value.*eddy apply/);
+      assert.match(
+        await mcp.fail('cluster', { action: 'reset' }),
+        /declares the subject.*call cluster with action/,
+      );
+      assert.equal((await readStored(client, 'bystander')).length, 1);
+      writeClusterFile(JSON.stringify({ ...content, ...JSON.parse(toSchemas('unseeded')) }));
+      await runEddy(input, 'reset');
+      assert.equal((await client.offsets(['seeded'])).length, 2);
+      assert.equal((await readStored(client, 'seeded')).length, 1);
+    });
+  });

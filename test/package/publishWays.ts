@@ -1,4 +1,5 @@
 /** Publishes the same messages in each way that Eddy offers, for `publishFrontEnds.test.ts`. */
+
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { createReadStream, statSync, writeFileSync } from 'node:fs';
@@ -12,6 +13,7 @@ import type { ClusterClient } from '../../src/client/clusterClient.ts';
 import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
 import { followTopic } from '../../src/client/produce/send/sendSettings.ts';
 import { fetchTopicLimits } from '../../src/client/produce/stages/topicLimits.ts';
+import type { RegistryClient } from '../../src/client/schemas/registryClient.ts';
 import { planProducerText } from '../../src/formats/kafkaFile/producerText.ts';
 import type { StoredRecord } from '../../src/formats/messages/message.ts';
 import { seedCluster } from '../../src/services/project/seedCluster.ts';
@@ -32,10 +34,11 @@ export interface InputMessage {
   readonly timestamp?: number;
 }
 
-interface WayInput {
+export interface WayInput {
   readonly folder: string;
   readonly mcp: McpSession;
   readonly client: ClusterClient;
+  readonly registry?: RegistryClient | undefined;
   readonly topic: string;
   readonly configs: Readonly<Record<string, string>>;
   readonly messages: readonly InputMessage[];
@@ -94,7 +97,7 @@ export async function readStored(client: ClusterClient, topic: string): Promise<
   return records.toSorted((left, right) => left.offset - right.offset);
 }
 
-function runEddy({ client, folder }: WayInput, ...args: readonly string[]): Promise<string> {
+export function runEddy({ client, folder }: WayInput, ...args: readonly string[]): Promise<string> {
   const command = [cliPath, ...args, '--bootstrap-servers', client.profile.bootstrapServers.join()];
   return new Promise((resolve) => {
     execFile(process.execPath, command, { cwd: folder }, (_error, stdout, stderr) =>
@@ -114,7 +117,7 @@ function writeRows(input: WayInput): string {
 }
 
 /** Returns the name of the file. */
-function writeKafkaFile(input: WayInput): string {
+export function writeKafkaFile(input: WayInput): string {
   const [first] = input.messages;
   assert.ok(first);
   const lines = ['PRODUCER', `topic: ${input.topic}`, `-- @messages: ${writeRows(input)}`];
@@ -161,7 +164,7 @@ async function publishWithForm({ client, topic, messages }: WayInput): Promise<s
   return output;
 }
 
-function toDraft(topic: string, { key = '', value, headers = {}, timestamp }: InputMessage): Draft {
+export function toDraft(topic: string, { key = '', value, headers = {}, timestamp }: InputMessage): Draft {
   return {
     topic,
     key,
@@ -205,12 +208,12 @@ async function publishOpenFile(input: WayInput): Promise<string> {
   return formatDialogs(host);
 }
 
-function toFileTarget(host: ScriptedHost, { client, topic, folder }: WayInput): FileDialogTarget {
+function toFileTarget(host: ScriptedHost, { client, registry, topic, folder }: WayInput): FileDialogTarget {
   return {
     host,
     topic,
     service: client,
-    registry: undefined,
+    registry,
     project: { folders: () => [folder] },
     publishHistory: new PublishHistory(),
     findPayloads: async () => undefined,

@@ -24,6 +24,10 @@ import {
 } from '../../services/admin/purge.ts';
 import { executeTopicChange, validateTopicChange } from '../../services/admin/topicChange.ts';
 import { executeTopicDeletion } from '../../services/admin/topicDeletion.ts';
+import { isProjectCluster } from '../../services/clusters/isProjectCluster.ts';
+import { findClusterFile } from '../../services/project/loadClusterFile.ts';
+import { readDeclarations } from '../../services/project/readDeclarations.ts';
+import { findDeclaredValues, requireValidEntries } from '../../services/project/topicDeclaration.ts';
 import { withCluster } from '../common/clusterCommand.ts';
 import { confirm } from '../common/confirm.ts';
 import { getTerminal, printError } from '../common/output.ts';
@@ -63,11 +67,13 @@ export async function requireTopic(service: ClusterService, name: string): Promi
 }
 
 async function createTopic(service: ClusterService, request: TopicArguments): Promise<number> {
-  const { topic, set: configs } = request;
+  const { topic } = request;
+  const declared = await readDeclaredValues(service, topic);
+  const configs = { ...declared?.configs, ...request.set };
   await service.createTopic({
     name: topic,
-    partitions: request.partitions ?? clusterDefault,
-    replicationFactor: request.replicationFactor ?? clusterDefault,
+    partitions: request.partitions ?? declared?.partitions ?? clusterDefault,
+    replicationFactor: request.replicationFactor ?? declared?.replicationFactor ?? clusterDefault,
     configs,
   });
   // The topic may be missing from the metadata of a broker that lags behind. The counts are then omitted.
@@ -81,6 +87,14 @@ async function createTopic(service: ClusterService, request: TopicArguments): Pr
   const result = { topic, partitions, replicas, configs };
   await printResult(request.format, [result], `Created the topic ${topic}${size}.\n`);
   return 0;
+}
+
+/** Returns undefined unless the cluster is the project's own, and its file declares the topic. */
+async function readDeclaredValues(service: ClusterService, topic: string) {
+  const file = await readDeclarations(await findClusterFile(process.cwd(), () => {}));
+  if (file === undefined || !(await isProjectCluster(service, file))) return undefined;
+  const content = requireValidEntries(file, topic, englishLocalizer);
+  return findDeclaredValues(content, topic, (await service.metadata([])).brokers.length, service.profile);
 }
 
 async function describeTopic(

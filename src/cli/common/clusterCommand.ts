@@ -1,9 +1,10 @@
 /** Shared code for the commands that connect to a cluster: the connection options and error reporting. */
 
 import { errorMessage, UsageError } from '../../base/errors.ts';
-import { englishLocalizer } from '../../base/localizer.ts';
+import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
 import type { OptionTable } from '../../base/process/optionTable.ts';
 import { parseOptions } from '../../base/process/parseOptions.ts';
+import { quoteArgument } from '../../base/process/quoteArgument.ts';
 import { ClusterClient } from '../../client/clusterClient.ts';
 import type { ClusterService, ProduceOptions } from '../../client/clusterService.ts';
 import { type KafkaError, localError, toKafkaError } from '../../client/errors.ts';
@@ -14,6 +15,7 @@ import { RegistryClient } from '../../client/schemas/registryClient.ts';
 import { type RegistryAdmin, RegistryError } from '../../client/schemas/registryService.ts';
 import type { RecordToSend } from '../../formats/messages/message.ts';
 import { findOwnRegistry } from '../../services/clusters/embedded/probe.ts';
+import { createFolderGuard } from '../../services/clusters/folderGuard.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import { registryVariable, serversVariable } from '../../services/project/clusterVariables.ts';
 import { formatFinding } from '../../services/savedClusters/formatFinding.ts';
@@ -106,7 +108,17 @@ export async function withCluster(
       check = undefined;
       throw error;
     }));
-  const service = new TerminalClient({ ...profile, beforeWrite }, isAddressKnown ? undefined : note);
+  const projectGuard = createFolderGuard({
+    folder: process.cwd(),
+    path: cluster.file,
+    isOwn: resolved.source === 'the editor window',
+    getCluster: () => ({ service, registry }),
+    describeApply: (l10n) => describeApplyCommand(cluster, l10n),
+  });
+  const service: TerminalClient = new TerminalClient(
+    { ...profile, beforeWrite, projectGuard },
+    isAddressKnown ? undefined : note,
+  );
   let registry: RegistryClient | undefined;
   try {
     const address =
@@ -131,6 +143,15 @@ export async function withCluster(
     registry?.close();
     await service.close();
   }
+}
+
+/** The command has the same connection options, so that it reaches the same cluster. */
+export function describeApplyCommand(selection: ClusterSelection, l10n: Localizer): string {
+  const options = (['bootstrap-servers', 'config'] as const).flatMap((name) => {
+    const value = selection[name];
+    return value === undefined ? [] : [`--${name}`, quoteArgument(value)];
+  });
+  return l10n.t('To apply the file, run "{0}".', ['eddy apply', ...options].join(' '));
 }
 
 function reportClosedPort({ profile, source, closedServer }: ResolvedCluster, file: string = source): void {

@@ -1,9 +1,10 @@
 /** Finds a running Eddy cluster that `eddy mcp` uses instead of starting one. */
+
 import { ClusterClient } from '../../client/clusterClient.ts';
 import { findOwnRegistry } from '../../services/clusters/embedded/probe.ts';
 import type { ClusterFile } from '../../services/project/clusterFile.ts';
 import { serversVariable, windowVariable } from '../../services/project/clusterVariables.ts';
-import { loadClusterFile } from '../../services/project/loadClusterFile.ts';
+import { readDeclarations } from '../../services/project/readDeclarations.ts';
 import { getProcessContext, resolveCluster } from '../common/resolveCluster.ts';
 import type { RunCluster } from '../launch/runCluster.ts';
 
@@ -18,7 +19,7 @@ export async function joinCluster(
   | (Pick<RunCluster, 'servers' | 'registryUrl' | 'security' | 'close'> & { readonly isJoined: true })
   | undefined
 > {
-  const project = path === undefined ? {} : (await loadClusterFile(path)).content;
+  const project = (await readDeclarations(path))?.content ?? {};
   // An agent inherits the variable of its terminal, but can work in a folder outside that window's workspace.
   const environment = { ...process.env, [windowVariable]: undefined };
   const { profile, source } = await resolveCluster({ project }, { ...getProcessContext(), environment });

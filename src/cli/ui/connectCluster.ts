@@ -3,6 +3,7 @@
  * cluster or the user has allowed writes. A local address is probed continuously, and the connection is
  * replaced whenever its cluster stops, starts or turns out to be another one.
  */
+
 import { isDeepStrictEqual } from 'node:util';
 import { Emitter } from '../../base/async/emitter.ts';
 import { Poller } from '../../base/async/poller.ts';
@@ -10,15 +11,21 @@ import { isLoopbackHost } from '../../client/auth/tokenEndpoint.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import { AttachedControl } from '../../services/clusters/embedded/attachedControl.ts';
 import type { ClusterControl } from '../../services/clusters/embedded/clusterControl.ts';
+import { createFolderGuard } from '../../services/clusters/folderGuard.ts';
 import type { WatchedCluster } from '../../services/clusters/live/liveCluster.ts';
 import { type OpenConnection, openConnection } from '../../services/clusters/openConnection.ts';
 import type { ClusterChoices } from '../../views/dashboard/dashboardProtocol.ts';
+import { describeApplyCommand } from '../common/clusterCommand.ts';
 import type { InProcessControl } from '../launch/clusterRecorder.ts';
 import { type ClusterIdentity, ClusterProbe, type ProbeResult } from './connectProbe.ts';
 
 export interface ConnectOptions {
   readonly profile: ClusterProfile;
   readonly allowsWrites: boolean;
+  /** The absolute path of the folder with the code. */
+  readonly folder: string;
+  /** True for `broker --no-file`. Publishing then does not require what the cluster file declares. */
+  readonly ignoresClusterFile?: boolean;
   /**
    * Set if the cluster runs in this process. It is not probed, and stays connected while all brokers are
    * down.
@@ -131,7 +138,7 @@ export class ConnectedCluster implements WatchedCluster {
   }
 
   #connect(identity: ClusterIdentity): ActiveConnection {
-    const { profile, allowsWrites } = this.#options;
+    const { profile, allowsWrites, folder, ignoresClusterFile, inProcess } = this.#options;
     const { isLocalEddy, registryUrl } = identity;
     const ownRegistry = registryUrl === undefined ? undefined : { url: registryUrl };
     const schemaRegistry = profile.schemaRegistry ?? ownRegistry;
@@ -140,7 +147,12 @@ export class ConnectedCluster implements WatchedCluster {
       profile.readOnlyReason ??
       `${this.#name} is read-only, because it is not known to be a local Eddy cluster. ${advice}`;
     const registryReason = `The schema registry is read-only, because it does not belong to the local Eddy cluster. ${advice}`;
-    const connection = openConnection(
+    const projectGuard = createFolderGuard({
+      folder,
+      getCluster: () => connection,
+      describeApply: (l10n) => describeApplyCommand({ 'bootstrap-servers': this.#name }, l10n),
+    });
+    const connection: OpenConnection = openConnection(
       {
         ...profile,
         ...(schemaRegistry && { schemaRegistry }),
@@ -149,13 +161,14 @@ export class ConnectedCluster implements WatchedCluster {
         isRemote: !isLocalEddy,
         readOnly: profile.readOnly === true || (!isLocalEddy && !allowsWrites),
         requiresEddy: isLocalEddy && !allowsWrites,
+        projectGuard: ignoresClusterFile ? undefined : projectGuard,
       },
       {
         reasons: { write: reason, join: reason },
         registryReadOnlyReason: isRegistryWritable ? undefined : registryReason,
       },
     );
-    if (this.#options.inProcess !== undefined) return { identity, connection, control: undefined };
+    if (inProcess !== undefined) return { identity, connection, control: undefined };
     const control = new AttachedControl(connection.service, {
       onChange: () => this.#statusChanged.fire(),
       // The views already show why the cluster does not respond.

@@ -25,6 +25,9 @@ import { defaultConvention } from '../../formats/naming/convention.ts';
 import { clusterUsesConvention, detectConventionUse } from '../../formats/naming/conventionUse.ts';
 import { WorkspaceSuggestions, withQualifier } from '../../formats/naming/suggestionIndex.ts';
 import { conventionFor } from '../../formats/naming/teamConfig.ts';
+import { findClusterFile } from '../../services/project/loadClusterFile.ts';
+import { readDeclarations } from '../../services/project/readDeclarations.ts';
+import { requireValidEntries } from '../../services/project/topicDeclaration.ts';
 import { TemplateFunctionLoader } from '../../services/run/templates.ts';
 import type { DashboardProject } from '../../views/dashboard/dashboardInputs.ts';
 import { createFlowCode } from '../../views/dashboard/flow/createFlowCode.ts';
@@ -108,7 +111,10 @@ export class FolderProject {
       nameRules: this.#createNameRules(l10n),
       templates: this.templates,
       findPayloads: (topic, listener) => this.#findPayloads(topic, listener),
-      readClusterFile: async () => this.settings.clusterFile,
+      readClusterFile: async (topic) => {
+        const file = await readDeclarations(await findClusterFile(this.#folder, () => {}), l10n);
+        return file === undefined ? {} : requireValidEntries(file, topic, l10n);
+      },
       findSchemaFiles: () => this.#schemaFiles.list(),
       readText: readSmallFile,
       onDidSaveFile: (listener) => this.#schemaFiles.watch(listener),

@@ -13,15 +13,12 @@ import { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import { LiveFindings } from '../../services/clusters/live/liveFindings.ts';
 import type { ProgramNames } from '../../services/flow/programNames.ts';
 import { openScanner } from '../../services/lint/openScanner.ts';
-import type { ClusterFile } from '../../services/project/clusterFile.ts';
-import type { TargetCluster } from '../../services/project/clusterPlan.ts';
 import { mergeServerOptions } from '../../services/project/mergeServerOptions.ts';
-import { describeMissingDeclaration } from '../../services/project/topicDeclaration.ts';
 import type { DashboardClusterAccess, DashboardInputs } from '../../views/dashboard/dashboardInputs.ts';
 import { Example } from '../../views/dashboard/example/example.ts';
 import { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
 import { PracticePool } from '../../views/dashboard/groups/practicePool.ts';
-import type { DashboardHost, HostDialogs } from '../../views/dashboard/host/dashboardHost.ts';
+import type { DashboardHost } from '../../views/dashboard/host/dashboardHost.ts';
 import { SendFollower } from '../../views/dashboard/progress/sendFollower.ts';
 import { PublishHistory } from '../../views/dashboard/publish/publishHistory.ts';
 import { ConnectedCluster, type ConnectOptions } from './connectCluster.ts';
@@ -29,10 +26,6 @@ import { FolderProject } from './folderProject.ts';
 import { openFocusStore } from './openFocusStore.ts';
 
 export interface FolderServicesOptions extends ConnectOptions {
-  /** The absolute path of the folder with the code. */
-  readonly folder: string;
-  /** True for `broker --no-file`. Publishing then does not require what the cluster file declares. */
-  readonly ignoresClusterFile?: boolean;
   warn(message: string): void;
   /** Replaces the linter's thread, which exists only in a build. */
   readonly scanner?: FolderScanner;
@@ -124,37 +117,6 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
   };
 }
 
-/** Unlike the editor, the page cannot apply the cluster file. */
-async function checkDeclaration(
-  { current, remote, control }: FolderCluster,
-  content: ClusterFile,
-  topic: string,
-  host: HostDialogs,
-): Promise<boolean> {
-  if (current === undefined || remote !== undefined || control === undefined) return true;
-  const problem = await describeProblem(current, content, topic, host.l10n);
-  if (problem !== undefined) void host.notify('error', problem);
-  return problem === undefined;
-}
-
-async function describeProblem(
-  cluster: TargetCluster,
-  content: ClusterFile,
-  topic: string,
-  l10n: Localizer,
-): Promise<string | undefined> {
-  // `eddy apply` cannot start a registry, so this remedy takes precedence.
-  if (cluster.registry === undefined) {
-    const subjectReason = await describeMissingDeclaration({ ...content, topics: {} }, topic, cluster, l10n);
-    const remedy = l10n.t(
-      'The cluster has no schema registry. Restart it with this file, and without a setting that turns the registry off.',
-    );
-    if (subjectReason !== undefined) return `${subjectReason} ${remedy}`;
-  }
-  const reason = await describeMissingDeclaration(content, topic, cluster, l10n);
-  return reason && `${reason} ${l10n.t('To create it, run "eddy apply".')}`;
-}
-
 function watchCluster(
   cluster: FolderCluster,
   project: FolderProject,
@@ -181,7 +143,7 @@ function watchCluster(
 function toAccess(
   cluster: FolderCluster,
   { settings }: FolderProject,
-  { inProcess, profile, ignoresClusterFile }: FolderServicesOptions,
+  { inProcess, profile }: FolderServicesOptions,
 ): DashboardClusterAccess {
   return {
     get current() {
@@ -208,12 +170,6 @@ function toAccess(
     },
     embedded: inProcess,
     select: async () => {},
-    async prepareTopic(topic, host) {
-      if (ignoresClusterFile) return true;
-      // The user can have saved the file since the last poll.
-      await settings.refresh();
-      return await checkDeclaration(cluster, settings.clusterFile, topic, host);
-    },
     onDidChange: cluster.onDidChange,
     explainReadOnly: (host) => {
       const name = cluster.current?.service.profile.name ?? '';

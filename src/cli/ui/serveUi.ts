@@ -10,17 +10,14 @@ import type { RunningUi, UiAddress } from '../launch/uiArguments.ts';
 import { loadSecret } from './accessToken.ts';
 import { loadAssets } from './assets.ts';
 import type { ConnectOptions } from './connectCluster.ts';
-import { type FolderServicesOptions, openFolderServices } from './folderServices.ts';
+import { openFolderServices } from './folderServices.ts';
 import { openBrowser } from './openBrowser.ts';
 import { openTab } from './openTab.ts';
 import { createLanguageSelector } from './pageLanguage.ts';
 import { uiLimits } from './uiLimits.ts';
 import { UiServer } from './uiServer.ts';
 
-export interface UiOptions
-  extends ConnectOptions,
-    UiAddress,
-    Pick<FolderServicesOptions, 'ignoresClusterFile'> {
+export interface UiOptions extends Omit<ConnectOptions, 'folder'>, UiAddress {
   /** The command's option that sets `port`, for error messages. */
   readonly portOption: string;
 }

@@ -89,6 +89,8 @@ export class PublishPipeline {
       this.#validatedCount = messageCount;
       this.#isQueued = isQueued;
       return messageCount;
+    } catch (error) {
+      throw await this.explainError(error);
     } finally {
       if (!this.#isQueued) this.#publisher.discardHeld();
     }
@@ -102,6 +104,12 @@ export class PublishPipeline {
   /** Sends a source that can be read only once. Each batch is validated before it is sent. */
   async validateWhileSending(source: MessageSource): Promise<PublishReport> {
     return await this.#send(source, await this.loadLimits());
+  }
+
+  /** Returns the error to report. Call it for an error in encoding that did not occur inside a source. */
+  async explainError(error: unknown): Promise<unknown> {
+    const { service, topic, l10n } = this.#options;
+    return (await service.profile.projectGuard?.explainError({ topic, l10n }, error)) ?? error;
   }
 
   async #send(source: MessageSource, limits: TopicLimits | undefined): Promise<PublishReport> {
@@ -126,7 +134,8 @@ export class PublishPipeline {
         await this.#publisher.add(await this.#runStages(batch, limits));
         if (this.#publisher.failure !== undefined) break;
       }
-    } catch (error) {
+    } catch (thrown) {
+      const error = await this.explainError(thrown);
       if (error instanceof LineError) return error;
       // A cancellation may destroy the input, which causes a premature close error.
       if (!this.#options.produceOptions.signal?.aborted) throw error;

@@ -38,7 +38,7 @@ import { readAppliedFile, writeAppliedFile } from '../../services/project/applie
 import { type Baseline, listFileEntries } from '../../services/project/baseline.ts';
 import type { ClusterFile } from '../../services/project/clusterFile.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
-import { hasUnfinishedSeed, setUnfinishedSeed } from '../../services/project/seedMarker.ts';
+import { readSeedState, type SeedState, writeSeedState } from '../../services/project/seedMarker.ts';
 import type { ClusterConnection } from '../commands/clusterConnection.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { showNotice } from '../common/showNotice.ts';
@@ -85,6 +85,7 @@ export class ClusterProject {
   /** The directory of the cluster's data, with the copy of the applied file. A temporary cluster has none. */
   #directory: string | undefined;
   #confirmed: FileSelection | undefined;
+  #unavailableRegistryPort: number | undefined;
   #pending: PendingChanges | undefined;
   #preparation = new AbortController();
 
@@ -126,6 +127,35 @@ export class ClusterProject {
   /** Returns whether a start with this content and the current settings has a schema registry. */
   startsRegistry(content: ClusterFile): boolean {
     return startsRegistry(content, readSettingSources());
+  }
+
+  /** Returns why the running cluster has no registry. Undefined if applying this content starts one. */
+  describeNoRegistry(content: ClusterFile): string | undefined {
+    if (!this.startsRegistry(content))
+      return vscode.l10n.t(
+        'The setting {0} turns the schema registry off. Set a port there, and restart the cluster.',
+        'eddy.cluster.schemaRegistry.port',
+      );
+    if (this.#unavailableRegistryPort === undefined) return undefined;
+    return vscode.l10n.t(
+      'Port {0} of the schema registry is not available. Free it or set another port, and restart the cluster.',
+      String(this.#unavailableRegistryPort),
+    );
+  }
+
+  /** Returns false after notifying the user that a start would reject the cluster file. */
+  async checkFile(): Promise<boolean> {
+    const { log } = this.#dependencies;
+    const path = findProjectFile(log);
+    try {
+      if (path !== undefined && this.#confirmed === undefined) await loadProjectFile(path);
+      return true;
+    } catch (error) {
+      void notifyFileError(error, path ?? '', log, (reason) =>
+        vscode.l10n.t('The cluster was not restarted, because it could not start again: {0}', reason),
+      );
+      return false;
+    }
   }
 
   /** Makes the starts within `restart` use this file, whose changes the user has confirmed. */
@@ -190,6 +220,10 @@ export class ClusterProject {
           continuesRun: previous !== undefined,
           l10n: vscode.l10n,
           loadFile: () => loadOptionalFile(path),
+          reportInvalidFile: (error) =>
+            void notifyFileError(error, path ?? '', log, (reason) =>
+              vscode.l10n.t('The cluster starts with the file that was last applied: {0}', reason),
+            ),
           confirmChanges: confirmFileChanges,
         }));
       if (selection === undefined) return undefined;
@@ -243,27 +277,30 @@ export class ClusterProject {
     const { file } = this;
     const { log } = this.#dependencies;
     const { signal } = this.#preparation;
+    this.#unavailableRegistryPort =
+      connection.registry === undefined ? options.schemaRegistryPort : undefined;
     if (file === undefined) return await this.markApplied(undefined);
-    const plan = planPreparation(file, options, this.#stored);
-    if (this.#stored !== undefined && hasUnfinishedSeed(this.#dependencies.storagePaths.dataDirectory))
-      void notifySeedUnfinished();
-    await this.setUnfinishedSeed(Boolean(plan.file.content.seed?.length));
+    const seedState = this.#stored && (await readSeedState(this.#dependencies.storagePaths.dataDirectory));
+    const lacksSchemas = this.#unavailableRegistryPort !== undefined && file.content.schemas !== undefined;
+    const isUnseeded = this.#stored === undefined || seedState === 'deferred';
+    const defersSeeds = isUnseeded && lacksSchemas && Boolean(file.content.seed?.length);
+    const plan = planPreparation(file, options, this.#stored, isUnseeded && !defersSeeds);
+    if (seedState === 'unfinished') void notifySeedUnfinished();
+    const finalState = defersSeeds ? 'deferred' : undefined;
+    await this.setSeedState(plan.file.content.seed?.length ? 'unfinished' : finalState);
     await this.markApplied(plan.fileToStore);
-    if (
-      options.schemaRegistryPort !== undefined &&
-      connection.service.profile.schemaRegistry === undefined &&
-      file.content.schemas !== undefined
-    ) {
-      const message = vscode.l10n.t(
-        'The schemas of the cluster file were not registered, because port {0} is not available. Set another port for the schema registry.',
-        String(options.schemaRegistryPort),
-      );
-      void showNotice('warning', message);
+    const registryAdvice = this.describeNoRegistry(file.content);
+    if (lacksSchemas) {
+      const skipped = defersSeeds
+        ? vscode.l10n.t('The schemas were not registered, so the seed files wait for the next start.')
+        : vscode.l10n.t('The schemas of the cluster file were not registered.');
+      void showNotice('warning', `${skipped} ${registryAdvice}`);
     }
     const run = async (): Promise<void> => {
-      const result = await executePreparation(plan, connection, signal, (warning) => log.warn(warning));
+      const target = { ...connection, registryAdvice };
+      const result = await executePreparation(plan, target, signal, (warning) => log.warn(warning));
       if (result === 'pending') log.info(`${file.path} has pending changes`);
-      await this.setUnfinishedSeed(false);
+      await this.setSeedState(finalState);
     };
     const preparation = run().catch((error: unknown) => {
       if (signal.aborted) return;
@@ -286,10 +323,10 @@ export class ClusterProject {
     const target = { service, registry, log: (warning: string) => this.#dependencies.log.warn(warning) };
     const { reseedCluster } = await import('../../services/project/seedCluster.ts');
     const result = await reseedCluster(file, target, async () => {
-      await this.setUnfinishedSeed(Boolean(file?.content.seed?.length));
+      await this.setSeedState(file?.content.seed?.length ? 'unfinished' : undefined);
       return await removeMessages();
     });
-    await this.setUnfinishedSeed(false);
+    await this.setSeedState(undefined);
     return result;
   }
 
@@ -309,9 +346,9 @@ export class ClusterProject {
       );
   }
 
-  /** Never rejects, because the marker only selects a notification. */
-  async setUnfinishedSeed(isUnfinished: boolean): Promise<void> {
-    if (this.#directory !== undefined) await setUnfinishedSeed(this.#directory, isUnfinished).catch(() => {});
+  /** Never rejects, because a reset can replace the marker's effect. */
+  async setSeedState(state: SeedState): Promise<void> {
+    if (this.#directory !== undefined) await writeSeedState(this.#directory, state).catch(() => {});
   }
 
   /** @param continuesRun true if the brokers must keep the ports of the previous run */

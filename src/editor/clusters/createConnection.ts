@@ -1,18 +1,34 @@
 /** Creates the connection that the views use. For a read-only cluster, the connection rejects all changes. */
+
 import * as vscode from 'vscode';
 import type { ClusterProfile, ClusterSecurity } from '../../client/model.ts';
 import type { ClusterStatus } from '../../services/clusters/embedded/clusterStatus.ts';
 import { openConnection } from '../../services/clusters/openConnection.ts';
 import { readOnlyReason } from '../commands/checkWritable.ts';
 import { type ClusterConnection, closedReason } from '../commands/clusterConnection.ts';
+import type { ClusterProject } from './clusterProject.ts';
+import { createEditorGuard } from './editorGuard.ts';
 
-export function createConnection(profile: ClusterProfile, hasMajority?: () => boolean): ClusterConnection {
+/**
+ * @param project undefined for a saved cluster
+ * @param hasMajority applies only to the embedded cluster
+ */
+export function createConnection(
+  profile: ClusterProfile,
+  project?: ClusterProject,
+  hasMajority?: () => boolean,
+): ClusterConnection {
   const reasons = {
     write: readOnlyReason(profile.name),
     join: vscode.l10n.t('{0} is read-only, so you cannot join its consumer groups.', profile.name),
     closed: closedReason(profile),
   };
-  return openConnection(profile, { reasons, hasMajority });
+  const projectGuard = createEditorGuard(() => connection, project);
+  const connection: ClusterConnection = openConnection(
+    { ...profile, projectGuard },
+    { reasons, hasMajority: profile.id === 'embedded' ? hasMajority : undefined },
+  );
+  return connection;
 }
 
 /** Returns undefined unless a cluster runs in this window or is attached. */

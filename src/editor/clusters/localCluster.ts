@@ -2,6 +2,7 @@
  * This window's local cluster. It connects the lifecycle of the embedded cluster to VS Code, or attaches to a
  * cluster that another window or process runs.
  */
+
 import * as vscode from 'vscode';
 import type { ClusterProfile, ClusterSecurity } from '../../client/model.ts';
 import type { DataRequest, ServerOptions } from '../../cluster/server/control.ts';
@@ -224,7 +225,7 @@ export class LocalCluster implements vscode.Disposable {
     await this.#requireEmbedded();
     const response = await this.#embedded.manageData(request);
     if (request.type === 'saveSnapshot' || response.expiringTopics !== undefined) return response;
-    await this.project.setUnfinishedSeed(false);
+    await this.project.setSeedState(undefined);
     this.#update({ reconnects: true });
     return response;
   }
@@ -284,6 +285,7 @@ export class LocalCluster implements vscode.Disposable {
       readConfiguredPlace,
       hasSelectedDisk,
       readConfiguredBrokerCount: () => this.project.readBrokerCount(),
+      checkClusterFile: () => this.project.checkFile(),
       plan: (request) => this.#plan(request),
       launch: (options, start) => {
         const startup = { file: this.project.file, options, log: (line: string) => this.#log.warn(line) };
@@ -369,7 +371,7 @@ export class LocalCluster implements vscode.Disposable {
 
   /** Opens or closes the connection to match the status, and notifies the listeners. */
   #update({ reconnects = false } = {}): void {
-    const status = this.status;
+    const { status } = this;
     const security = status.kind === 'running' ? this.#security.internalClient : this.#attachClient;
     const profile = localProfile(status, security, this.#listSavedClusters);
     const key = getConnectionKey(profile);
@@ -378,7 +380,7 @@ export class LocalCluster implements vscode.Disposable {
       void this.connection?.service.close();
       this.#attachedControl?.dispose();
       const hasMajority = () => this.embedded === undefined || hasRunningMajority(this.embedded.nodes);
-      const value = profile && createConnection(profile, status.kind === 'running' ? hasMajority : undefined);
+      const value = profile && createConnection(profile, this.project, hasMajority);
       this.#connection = value && { key, value };
       this.#attachedControl = value && status.kind === 'attached' ? this.#controlAttached(value) : undefined;
       this.#connectionChanged.fire();

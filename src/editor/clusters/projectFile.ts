@@ -1,4 +1,5 @@
 /** Finds and loads the workspace's cluster file, and shows the errors that it causes. */
+
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
 import * as vscode from 'vscode';
@@ -7,6 +8,8 @@ import { listAncestors } from '../../base/files/listAncestors.ts';
 import { type ClusterFile, clusterFilePath } from '../../services/project/clusterFile.ts';
 import { describeIgnoredFiles } from '../../services/project/describeIgnoredFiles.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
+import type { FileDeclarations } from '../../services/project/parseClusterFile.ts';
+import { requireValidEntries } from '../../services/project/topicDeclaration.ts';
 import { readTextFile } from '../../services/run/textFile.ts';
 import type { UnusedClusterFile } from '../../views/sidebar/unusedClusterFileNodes.ts';
 import { isCanceled } from '../common/isCanceled.ts';
@@ -64,25 +67,23 @@ export async function loadProjectFile(path: string): Promise<LoadedClusterFile> 
   return await loadCheckedFile(path, vscode.l10n);
 }
 
-/**
- * Returns the content of the workspace's cluster file with its unsaved edits, which a rename can leave. It is
- * empty without a file.
- * @param topic the only topic of interest. A file with errors counts as empty if it does not mention it.
- * @throws {Error} if the file cannot be read or has errors
- */
-export async function readEditedFile(topic?: string): Promise<ClusterFile> {
+/** Returns the workspace's cluster file with its unsaved edits, which a rename can leave. */
+export async function readEditedDeclarations(): Promise<(LoadedClusterFile & FileDeclarations) | undefined> {
   const path = vscode.workspace.isTrusted ? listClusterFiles()[0] : undefined;
-  if (path === undefined) return {};
+  if (path === undefined) return undefined;
   const edited = vscode.workspace.textDocuments.find(({ uri, isDirty }) => isDirty && uri.fsPath === path);
   const file = edited ? { text: edited.getText() } : await readTextFile(path, undefined, vscode.l10n);
-  if ('failure' in file) throw new Error(file.failure);
-  const { parseClusterFile } = await import('../../services/threads/projectBundle.ts');
-  const { content = {}, problems } = parseClusterFile(file.text, vscode.l10n);
-  const [problem] = problems;
-  if (problem === undefined || (topic !== undefined && !file.text.includes(`"${topic}`))) return content;
-  throw new Error(
-    vscode.l10n.t('Correct line {0} of {1} first: {2}', problem.line, clusterFilePath, problem.message),
-  );
+  const { parseDeclarations } = await import('../../services/threads/projectBundle.ts');
+  return { ...parseDeclarations(file, vscode.l10n), path, root: dirname(dirname(path)) };
+}
+
+/**
+ * Returns the declarations of the edited file. They are empty without a file.
+ * @throws {Error} if an entry of the topic is invalid
+ */
+export async function readEditedFile(topic = ''): Promise<ClusterFile> {
+  const file = await readEditedDeclarations();
+  return file === undefined ? {} : requireValidEntries(file, topic, vscode.l10n);
 }
 
 /**

@@ -22,7 +22,6 @@ import {
   type CommandCluster,
   type CommandConnection,
   ConnectionEndedError,
-  prepareTopic,
 } from '../commands/commandCluster.ts';
 import { showNotice } from '../common/showNotice.ts';
 import type { ClusterAccess } from './clusterAccess.ts';
@@ -148,10 +147,6 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
       runCommand: async (command, ...args) =>
         checkSelected() ? await vscode.commands.executeCommand(command, ...args) : undefined,
     };
-  }
-
-  prepareTopic(topic: string): Promise<boolean> {
-    return prepareTopic(this.pin(), topic);
   }
 
   async borrow(id: string): Promise<BorrowedService | undefined> {

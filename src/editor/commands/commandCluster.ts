@@ -2,7 +2,6 @@
  * The cluster on which a command began. The user can select another one while a prompt is open, and two
  * clusters often have a topic with the same name. A command therefore never sees the selection.
  */
-import * as vscode from 'vscode';
 import type { ClusterControl } from '../../services/clusters/embedded/clusterControl.ts';
 import type { CommandId } from '../../views/commands/table.ts';
 import type { BorrowedService, ClusterConnection } from './clusterConnection.ts';
@@ -37,16 +36,6 @@ export interface CommandConnection extends ClusterConnection {
   readonly autoCreatesTopics: boolean | undefined;
   /** Returns the nodes and clients of an Eddy cluster, until the signal aborts. */
   getControl(): ClusterControl | undefined;
-}
-
-/**
- * Offers Apply if the cluster lacks the topic or a subject that the cluster file declares for it. Returns
- * false if publishing must stop. Apply can restart the cluster, which ends the connection. The check
- * applies to this cluster, even if the user has selected another one.
- */
-export async function prepareTopic(cluster: CommandCluster, topic: string): Promise<boolean> {
-  const id = 'eddy.project.applyForTopic' satisfies CommandId;
-  return (await vscode.commands.executeCommand(id, cluster.id, topic)) === true;
 }
 
 export class ConnectionEndedError extends Error {}

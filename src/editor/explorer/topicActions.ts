@@ -21,7 +21,6 @@ import { publishFile } from '../../views/dashboard/publish/publishFile.ts';
 import type { PublishHistory } from '../../views/dashboard/publish/publishHistory.ts';
 import { topicConfigOwner } from '../../views/sidebar/configOwner.ts';
 import { electionSummary } from '../../views/sidebar/electionSummary.ts';
-import { prepareTopic } from '../commands/commandCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { showTextDocument } from '../common/openEditor.ts';
@@ -51,9 +50,7 @@ export function topicActions(
       editConfigs(service, topicConfigOwner(topic), l10n.t('Configs of {0}', topic), l10n),
     'eddy.topic.addPartitions': addPartitions,
     'eddy.topic.deleteRecords': (target) => deleteMessages(target, live),
-    async 'eddy.topic.publishFile'(cluster, target) {
-      if (!(await prepareTopic(cluster, target.topic))) return;
-      target.signal.throwIfAborted();
+    async 'eddy.topic.publishFile'(target) {
       await publishFile({
         ...target,
         ...createWorkspaceScope(),

@@ -5,7 +5,7 @@ import * as vscode from 'vscode';
 import { getClusterName } from '../../client/clusterName.ts';
 import type { FileDialogTarget } from '../../views/dashboard/publish/publishFile.ts';
 import { publishText } from '../../views/dashboard/publish/publishText.ts';
-import { type CommandCluster, type CommandConnection, prepareTopic } from '../commands/commandCluster.ts';
+import type { CommandCluster, CommandConnection } from '../commands/commandCluster.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { hasUndecodedBytes } from '../naming/workspaceText.ts';
@@ -89,10 +89,7 @@ async function chooseTarget(
   const connection = await cluster.connect();
   if (connection === undefined) return undefined;
   const topic = await chooseTopic(services, connection, source);
-  // A switch during the picker aborts the signal too, but leaves the connection to the local cluster open.
-  const hasSwitched = connection.signal.aborted;
-  if (topic === undefined || !(await prepareTopic(cluster, topic))) return undefined;
-  if (!hasSwitched) connection.signal.throwIfAborted();
+  if (topic === undefined) return undefined;
   return {
     ...createWorkspaceScope(),
     service: connection.service,

@@ -29,7 +29,7 @@ import { createCountReporter } from '../../views/dashboard/host/progress.ts';
 import { confirmMany } from '../../views/dashboard/publish/confirmMany.ts';
 import type { PublishHistory } from '../../views/dashboard/publish/publishHistory.ts';
 import { checkWritable } from '../commands/checkWritable.ts';
-import { type CommandCluster, prepareTopic } from '../commands/commandCluster.ts';
+import type { CommandCluster } from '../commands/commandCluster.ts';
 import { type BlockReference, blockId } from '../common/blocks.ts';
 import { type OpenBlock, openBlock, revealProblem } from '../common/openBlock.ts';
 import { withProgress, withStatusProgress } from '../common/progress.ts';
@@ -264,10 +264,8 @@ export class Producers implements vscode.Disposable {
     if (isForThisCluster && !checkWritable({ profile })) return undefined;
     const scope = await this.#environments.createScope(openedBlock, profile);
     if (scope === undefined) return undefined;
-    const loading = prepareProducer(openedBlock.block, scope, {
-      ...(await createProducingContext(connection, openedBlock.document.uri)),
-      prepareTopic: (topic) => prepareTopic(cluster, topic),
-    });
+    const context = await createProducingContext(connection, openedBlock.document.uri);
+    const loading = prepareProducer(openedBlock.block, scope, context);
     const prepared = await withStatusProgress(vscode.l10n.t('Publishing…'), () => loading);
     connection.signal.throwIfAborted();
     if ('failure' in prepared) {

@@ -193,7 +193,7 @@ export class ShapeChecks implements vscode.CodeActionProvider, vscode.Disposable
             monotonicNow(),
             async () => {
               const context = await createEncoderContext(createWorkspaceScope(), target?.registry);
-              return new TopicEncoders({ ...context, service: target?.service, topic });
+              return new TopicEncoders({ ...context, service: target?.service, topic, isPreview: true });
             },
           );
           return await inBackground(() => encoders.choose(side));

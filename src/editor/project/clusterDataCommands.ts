@@ -6,7 +6,7 @@ import type { RestoreRequest } from '../../cluster/server/control.ts';
 import { findSnapshot, type SnapshotStore } from '../../services/clusters/embedded/snapshotStore.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import { nameLocalCluster } from '../clusters/nameLocalCluster.ts';
-import { readEditedFile } from '../clusters/projectFile.ts';
+import { readEditedDeclarations } from '../clusters/projectFile.ts';
 import { embeddedId } from '../commands/clusterConnection.ts';
 import type { CommandCluster } from '../commands/commandCluster.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -38,8 +38,9 @@ export function clusterDataCommands(local: LocalCluster, store: SnapshotStore, a
 }
 
 async function reset(local: LocalCluster, applyFirst: ApplyFirst): Promise<void> {
-  const { seed = [] } = await readEditedFile();
-  if (!isDeepStrictEqual(seed, local.projectFile?.content.seed ?? [])) {
+  // A file with errors cannot be applied, so the applied seed files run.
+  const { content, isValid = true } = (await readEditedDeclarations()) ?? {};
+  if (isValid && !isDeepStrictEqual(content?.seed ?? [], local.projectFile?.content.seed ?? [])) {
     const reason = vscode.l10n.t('The list of seed files has changed. Apply it before the reset.');
     if (!(await applyFirst(reason))) return;
   }

@@ -8,13 +8,11 @@ import { SnapshotStore } from '../../services/clusters/embedded/snapshotStore.ts
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import type { VisibleView } from '../clusters/startOnOpen.ts';
 import type { Handlers } from '../commands/register.ts';
-import { runCommand } from '../commands/runCommand.ts';
 import type { LensPacer } from '../common/lensPacer.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import { getWindowId } from '../terminal/editorIds.ts';
 import { registerTerminalCommand } from '../terminal/register.ts';
 import { announceCluster } from './announceCluster.ts';
-import { applyForTopic } from './applyForTopic.ts';
 import { applyPendingChanges } from './applyPendingChanges.ts';
 import { clusterDataCommands } from './clusterDataCommands.ts';
 import { ClusterFileTracker } from './clusterFileTracker.ts';
@@ -53,11 +51,8 @@ export function registerProject(
   return {
     'eddy.project.importCompose': (resource) => importFromCompose(names, local, resource),
     'eddy.project.saveCluster': (cluster) => saveClusterAsFile(cluster, local),
-    'eddy.project.apply': () => apply(),
-    'eddy.project.applyForTopic': (clusterId, topic) =>
-      applyForTopic(local, String(clusterId), String(topic), (reason) =>
-        apply(reason).finally(() => runCommand('eddy.refresh')),
-      ),
+    // A menu passes its row.
+    'eddy.project.apply': (reason) => apply(typeof reason === 'string' ? reason : undefined),
     ...clusterDataCommands(local, snapshots, apply),
     'eddy.mcp.copyConfiguration': () => copyMcpConfiguration(terminal.launchers),
     ...terminal.handlers,

@@ -17,7 +17,7 @@ import { type ActionResult, countTests, resultLines, resultText } from '../../se
 import type { RunContext } from '../../services/run/runContext.ts';
 import { notRunResult, runFile } from '../../services/run/runFile.ts';
 import { filesToRun, planFile } from '../../services/run/testPlan.ts';
-import { type CommandCluster, type CommandConnection, prepareTopic } from '../commands/commandCluster.ts';
+import type { CommandCluster, CommandConnection } from '../commands/commandCluster.ts';
 import { parseDocument } from '../common/blocks.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { showDialog } from '../common/showNotice.ts';
@@ -147,7 +147,7 @@ export class TestRuns {
    */
   async #createContext(
     document: vscode.TextDocument,
-    { cluster, connection, brokers, abortController }: Session,
+    { connection, brokers, abortController }: Session,
   ): Promise<RunContext | undefined> {
     const { service, registry } = connection;
     const variables = await this.#dependencies.environments.createVariables(document, service.profile);
@@ -164,11 +164,6 @@ export class TestRuns {
         choices,
         sendSettings: followTopic(service),
         signal: abortController.signal,
-        async prepareTopic(topic) {
-          const isReady = await prepareTopic(cluster, topic);
-          if (!isReady) abortController.abort();
-          return isReady;
-        },
         async approveSideEffect(effect) {
           const isApproved = await confirmSideEffect(vsCodeDialogs, service, effect);
           if (!isApproved) abortController.abort();

@@ -9,6 +9,8 @@ export type LineErrorCode =
   | 'invalidEncoding'
   | 'ambiguousInput'
   | 'notEncodable'
+  | 'notApplied'
+  | 'invalidClusterFile'
   | 'missingEncoder'
   | 'foreignSchemaId'
   | 'foreignFrame'
@@ -45,6 +47,11 @@ export class LineError extends Error {
     this.code = code;
     this.remedies = remedies;
     return this;
+  }
+
+  /** Returns a copy whose only remedy is a localized sentence. */
+  withAdvice(advice: string, l10n: Localizer): LineError {
+    return new LineError(this.line, '{0} {1}', this.localize(l10n), advice).withRemedies('notApplied');
   }
 
   localize(l10n: Localizer): string {

@@ -1,7 +1,10 @@
-/** The `cluster` tool: starts, describes and resets the embedded cluster. */
+/** The `cluster` tool: starts, describes, changes and resets the embedded cluster. */
 
 import type { EddyControl } from '../../client/eddyControl.ts';
 import { formatFault } from '../../formats/faults/faultSyntax.ts';
+import { applyPlan, planClusterFile, validatePlan } from '../../services/project/applyClusterFile.ts';
+import { clusterFilePath } from '../../services/project/clusterFile.ts';
+import { formatChange } from '../../services/project/clusterPlan.ts';
 import { getClusterVariables, serversVariable } from '../../services/project/clusterVariables.ts';
 import { describeIgnoredFiles } from '../../services/project/describeIgnoredFiles.ts';
 import { findEditorCluster, isAddressInherited } from '../../services/project/editorCluster.ts';
@@ -10,8 +13,9 @@ import {
   findClusterOwner,
   findOwnClusterFile,
 } from '../../services/project/findClusterOwner.ts';
+import { findClusterFile } from '../../services/project/loadClusterFile.ts';
 import { resetCluster } from '../../services/project/resetCluster.ts';
-import type { ClusterHandle, EmbeddedCluster, McpClusters } from '../mcpClusters.ts';
+import { type ClusterHandle, describeApply, type EmbeddedCluster, type McpClusters } from '../mcpClusters.ts';
 import { z } from '../mcpLibraries.ts';
 import { defineTool } from '../tool.ts';
 
@@ -20,9 +24,10 @@ export const clusterTool = defineTool({
   description: `Manages the local Kafka cluster "embedded". Returns its addresses, the environment variables to run an application with, and the names of other clusters.
 start: joins the user's running cluster, or starts one on free ports with the topics, schemas and seeds of .eddy/cluster.json. Safe to repeat.
 status: changes nothing.
+apply: adds the later changes of the file to a cluster that start has created.
 reset: deletes the messages of all topics and publishes the seeds again. A joined cluster may hold the user's data.`,
   input: z.strictObject({
-    action: z.enum(['start', 'status', 'reset']),
+    action: z.enum(['start', 'status', 'apply', 'reset']),
     useEditor: z
       .boolean()
       .optional()
@@ -36,6 +41,7 @@ reset: deletes the messages of all topics and publishes the seeds again. A joine
     const warnings: string[] = [];
     const log = (warning: string) => warnings.push(warning);
     const keptConnectTopics = action === 'reset' ? await reset(clusters, root, allowDeletion, log) : [];
+    const applied = action === 'apply' ? await apply(clusters, root, log) : undefined;
     const cluster = await (action === 'start'
       ? clusters.select(useEditor ? 'editor' : 'start')
       : clusters.select('current'));
@@ -47,6 +53,7 @@ reset: deletes the messages of all topics and publishes the seeds again. A joine
         note: 'The editor now runs another cluster, so the user does not see this one. To switch, call start with useEditor, and restart the application with the new addresses.',
       }),
       ...(warnings.length > 0 && { warnings }),
+      applied,
       keptConnectTopics: keptConnectTopics.length > 0 ? keptConnectTopics : undefined,
       otherClusters: clusters.remotes.map(({ name, service }) => ({
         name,
@@ -96,6 +103,23 @@ async function describeCluster(cluster: EmbeddedCluster, root: string): Promise<
   };
 }
 
+/** Returns the applied changes. */
+async function apply(
+  clusters: McpClusters,
+  root: string,
+  log: (warning: string) => void,
+): Promise<readonly string[]> {
+  const cluster = await clusters.select('default');
+  if (cluster.owner !== 'server') throw new Error(describeApply(cluster.owner, cluster.address));
+  const file = await clusters.loadFile(await findClusterFile(root));
+  if (file === undefined) throw new Error(`The workspace has no ${clusterFilePath}.`);
+  const plan = await planClusterFile(file, cluster);
+  await validatePlan(plan, cluster);
+  await applyPlan(plan, cluster);
+  for (const note of plan.notes) log(note);
+  return plan.changes.map((change) => formatChange(change));
+}
+
 /** Returns the retained topics of Kafka Connect. */
 async function reset(
   clusters: McpClusters,
@@ -115,7 +139,12 @@ async function reset(
     );
   const removeMessages = () => control.request({ type: 'reset' }, 'done');
   const file = await clusters.loadFile(owner?.clusterFile ?? cluster.address.clusterFile);
-  const { keptTopics = [] } = await resetCluster(file, { ...cluster.address, log }, removeMessages);
+  const applyAdvice = describeApply(cluster.owner, cluster.address);
+  const { keptTopics = [] } = await resetCluster(
+    file,
+    { ...cluster.address, applyAdvice, log },
+    removeMessages,
+  );
   return keptTopics;
 }
 

@@ -95,7 +95,8 @@ export const publishTool = defineTool({
         warnings.push(`messages[${line}]: ${appendArguments(text, remedies)}${warningHints[kind] ?? ''}`),
       onAcknowledged: ({ line }, result) => sent.set(line, result),
     });
-    const messages = await encodeInput(args.messages, plan, target).catch(rejectInput);
+    const explain = async (error: unknown) => rejectInput(await pipeline.explainError(error));
+    const messages = await encodeInput(args.messages, plan, target).catch(explain);
     await pipeline.validate(() => [messages]).catch(rejectInput);
     const mark = await capturePublishMark(service);
     const { failure, lineError } = await pipeline.send(() => [messages]);

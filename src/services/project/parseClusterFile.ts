@@ -64,6 +64,50 @@ export function parseClusterFile(text: string, l10n: Localizer = englishLocalize
   };
 }
 
+/** The part of a cluster file that publishing follows, also while the file has errors. */
+export interface FileDeclarations {
+  /** With errors, it has only the valid keys, and the valid entries of `topics` and `schemas`. */
+  readonly content: ClusterFile;
+  readonly isValid: boolean;
+  /** A problem of each topic that has an invalid entry. */
+  readonly problemsByTopic: ReadonlyMap<string, FileProblemLine>;
+  /** Set if a problem can hide any declaration, such as a syntax error or an unknown top-level key. */
+  readonly fatalProblem: FileProblemLine | undefined;
+}
+
+export type FileProblemLine = Pick<ClusterFileProblem, 'line' | 'message'>;
+
+/** @param file the result of `readTextFile` */
+export function parseDeclarations(
+  file: { readonly text: string } | { readonly failure: string },
+  l10n: Localizer,
+): FileDeclarations {
+  const problemsByTopic = new Map<string, FileProblemLine>();
+  if ('failure' in file)
+    return { content: {}, isValid: false, problemsByTopic, fatalProblem: { line: 1, message: file.failure } };
+  const { content, problems } = parseClusterFile(file.text, l10n);
+  if (content !== undefined) return { content, isValid: true, problemsByTopic, fatalProblem: undefined };
+  const { node } = parseJsonWithComments(file.text);
+  const isIn = ({ start }: ClusterFileProblem, from: JsonNode, to: JsonNode): boolean =>
+    from.start <= start && start < to.end;
+  const sections = listMembers(node).filter(
+    ({ name, value }) => value.type === 'object' || !['topics', 'schemas'].includes(name.value),
+  );
+  const fatalProblem = problems.find((problem) => !sections.some(({ value }) => isIn(problem, value, value)));
+  const readValid = (parent: JsonNode | undefined, toTopic?: (name: string) => string) =>
+    Object.fromEntries(
+      listMembers(parent).flatMap(({ name, value }) => {
+        const problem = problems.find((candidate) => isIn(candidate, name, value));
+        if (problem && toTopic) problemsByTopic.set(toTopic(name.value), problem);
+        return problem ? [] : [[name.value, toValue(value)]];
+      }),
+    );
+  const schemas = readValid(node && getMember(node, 'schemas'), (name) => name.replace(/-(key|value)$/, ''));
+  const topics = readValid(node && getMember(node, 'topics'), (name) => name);
+  const validParts = { ...readValid(node), topics, schemas } as ClusterFile;
+  return { content: validParts, isValid: false, problemsByTopic, fatalProblem };
+}
+
 /** Translates the problems, and adds their line numbers. */
 export function formatProblems(
   text: string,
@@ -81,7 +125,7 @@ export function formatProblems(
 function findDuplicateKeys(node: JsonNode): readonly JsonProblem[] {
   const seenKeys = new Set<string>();
   const problems: JsonProblem[] = [];
-  for (const { name } of node.type === 'object' ? node.members : []) {
+  for (const { name } of listMembers(node)) {
     if (seenKeys.has(name.value))
       problems.push(
         ...syntaxErrorAt(name, (l10n) => l10n.t('"{0}" is set twice. Remove one of them.', name.value)),
@@ -116,8 +160,7 @@ function findConflicts(file: JsonNode): readonly JsonProblem[] {
 }
 
 function findMissingReferences(file: JsonNode): readonly JsonProblem[] {
-  const schemas = getMember(file, 'schemas');
-  const members = schemas?.type === 'object' ? schemas.members : [];
+  const members = listMembers(getMember(file, 'schemas'));
   const versions = new Map(members.map(({ name, value }) => [name.value, listVersions(value)]));
   const references = [...versions.values()]
     .flat()
@@ -133,6 +176,10 @@ function findMissingReferences(file: JsonNode): readonly JsonProblem[] {
       ),
     );
   });
+}
+
+function listMembers(node: JsonNode | undefined) {
+  return node?.type === 'object' ? node.members : [];
 }
 
 function listChildren(node: JsonNode | undefined): readonly JsonNode[] {

@@ -7,8 +7,10 @@ import { ClusterClient } from '../../client/clusterClient.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { RegistryClient } from '../../client/schemas/registryClient.ts';
 import type { ServerOptions } from '../../cluster/server/control.ts';
+import { applyPlan, planClusterFile } from './applyClusterFile.ts';
 import type { ClusterFile } from './clusterFile.ts';
-import { type ClusterChange, canDeleteMessages, formatChange } from './clusterPlan.ts';
+import { ClusterFileGuard, describeRegistryRestart } from './clusterFileGuard.ts';
+import { type ClusterChange, canDeleteMessages, formatChange, type TargetCluster } from './clusterPlan.ts';
 import { checkOverride } from './compose/checkOverride.ts';
 import { findNonEmptyTopics } from './findNonEmptyTopics.ts';
 import type { DeletionPolicy } from './guardStoredCluster.ts';
@@ -20,11 +22,17 @@ import { isSeeded, markSeeded } from './seedMarker.ts';
 export interface StartedCluster extends ClusterAccess {
   readonly bootstrapServers: readonly string[];
   readonly registryUrl: string | undefined;
+  /** Explains why there is no registry, and how to get one. */
+  readonly registryAdvice?: string | undefined;
+  /** Explains how to apply the file. By default, it names `eddy apply`. */
+  readonly applyAdvice?: string;
   /** Stops the seed files. */
   readonly signal?: AbortSignal;
   /** Receives the differences from the file that a stored cluster or the Compose override has. */
   log(message: string): void;
 }
+
+export type SeededCluster = Omit<StartedCluster, 'options'>;
 
 /** Resolves when the file's topics, schemas, ACLs and seed messages are there. */
 export async function prepareCluster(
@@ -32,11 +40,8 @@ export async function prepareCluster(
   cluster: StartedCluster,
   policy: DeletionPolicy,
 ): Promise<void> {
-  const { options, security, bootstrapServers, registryUrl } = cluster;
-  const service = new ClusterClient({
-    profile: { id: 'embedded', name: 'embedded', bootstrapServers, security },
-  });
-  const registry = registryUrl === undefined ? undefined : new RegistryClient({ url: registryUrl });
+  const { options } = cluster;
+  const { service, registry } = connectForSeeds(file, cluster);
   const content = { ...file.content, topics: getStartedTopics(file.content, options) };
   try {
     const directory = (content.seed ?? []).length > 0 ? options.storage?.directory : undefined;
@@ -59,6 +64,36 @@ export async function prepareCluster(
   } finally {
     await service.close();
   }
+}
+
+/** Seeds follow the file that lists them. A missing topic of a seed is created as declared. */
+export function connectForSeeds(
+  file: LoadedClusterFile | undefined,
+  { bootstrapServers, security, registryUrl, registryAdvice, applyAdvice }: SeededCluster,
+): TargetCluster {
+  const projectGuard = new ClusterFileGuard({
+    getCluster: () => target,
+    readFile: async () => file,
+    isProjectCluster: async () => true,
+    describeApply: (l10n) =>
+      applyAdvice ??
+      l10n.t('To apply the file, run "{0}".', `eddy apply --bootstrap-servers ${bootstrapServers[0]}`),
+    describeNoRegistry: (_file, l10n) => registryAdvice ?? describeRegistryRestart(l10n),
+    async apply(_reason, topic) {
+      const entry = file?.content.topics?.[topic];
+      if (file === undefined || entry === undefined) return false;
+      const plan = await planClusterFile({ ...file, content: { topics: { [topic]: entry } } }, target);
+      await applyPlan(
+        { ...plan, changes: plan.changes.filter(({ kind }) => kind === 'createTopic') },
+        target,
+      );
+      return true;
+    },
+  });
+  const profile = { id: 'embedded', name: 'embedded', bootstrapServers, security, projectGuard };
+  const registry = registryUrl === undefined ? undefined : new RegistryClient({ url: registryUrl });
+  const target: TargetCluster = { service: new ClusterClient({ profile }), registry };
+  return target;
 }
 
 async function selectChanges(

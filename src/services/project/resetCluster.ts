@@ -1,8 +1,6 @@
 /** Brings the messages of a running embedded cluster back to the seeds of its cluster file. */
-import { ClusterClient } from '../../client/clusterClient.ts';
-import { RegistryClient } from '../../client/schemas/registryClient.ts';
 import type { LoadedClusterFile } from './loadClusterFile.ts';
-import type { StartedCluster } from './prepareCluster.ts';
+import { connectForSeeds, type SeededCluster } from './prepareCluster.ts';
 import { reseedCluster } from './seedCluster.ts';
 
 /**
@@ -12,21 +10,13 @@ import { reseedCluster } from './seedCluster.ts';
  */
 export async function resetCluster<Result>(
   file: LoadedClusterFile | undefined,
-  {
-    bootstrapServers,
-    security,
-    registryUrl,
-    log,
-  }: Pick<StartedCluster, 'bootstrapServers' | 'security' | 'registryUrl' | 'log'>,
+  cluster: SeededCluster,
   removeMessages: () => Promise<Result>,
 ): Promise<Result> {
-  const service = new ClusterClient({
-    profile: { id: 'embedded', name: 'embedded', bootstrapServers, security },
-  });
-  const registry = registryUrl === undefined ? undefined : new RegistryClient({ url: registryUrl });
+  const target = connectForSeeds(file, cluster);
   try {
-    return await reseedCluster(file, { service, registry, log }, removeMessages);
+    return await reseedCluster(file, { ...target, log: cluster.log }, removeMessages);
   } finally {
-    await service.close();
+    await target.service.close();
   }
 }

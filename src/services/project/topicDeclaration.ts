@@ -1,8 +1,9 @@
-/** Reads what a cluster file declares for one topic, for the commands that create it or publish to it. */
+/** Reads what a cluster file declares for one topic, for the commands that create it. */
+import { UsageError } from '../../base/errors.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterProfile, NewTopic } from '../../client/model.ts';
 import { type ClusterFile, clusterFilePath } from './clusterFile.ts';
-import type { TargetCluster } from './clusterPlan.ts';
+import type { FileDeclarations, FileProblemLine } from './parseClusterFile.ts';
 
 /** Returns undefined if the file does not declare the topic. The result has only the declared values. */
 export function findDeclaredValues(
@@ -21,27 +22,13 @@ export function findDeclaredValues(
   return { ...counts, configs: Object.fromEntries(entries) };
 }
 
-/**
- * Returns a sentence if the cluster lacks the declared topic, or one of its declared subjects. Publishing
- * would then create the topic with the defaults, or ignore its schema. Never rejects, because publishing
- * reports a cluster or a registry that does not respond.
- */
-export async function describeMissingDeclaration(
-  { topics = {}, schemas = {} }: ClusterFile,
-  topic: string,
-  { service, registry }: TargetCluster,
-  l10n: Localizer,
-): Promise<string | undefined> {
-  if (Object.hasOwn(topics, topic)) {
-    const cluster = await service.metadata([topic]).catch(() => undefined);
-    if (cluster?.topics.every(({ name }) => name !== topic))
-      return l10n.t('{0} declares the topic {1}, which does not exist yet.', clusterFilePath, topic);
-  }
-  for (const subject of [`${topic}-key`, `${topic}-value`]) {
-    if (!Object.hasOwn(schemas, subject)) continue;
-    const versions = registry === undefined ? [] : await registry.versions(subject).catch(() => undefined);
-    if (versions?.length === 0)
-      return l10n.t('{0} declares the subject {1}, which is not registered yet.', clusterFilePath, subject);
-  }
-  return undefined;
+/** @throws {Error} if an entry of the topic is invalid. Other errors in the file do not matter. */
+export function requireValidEntries(file: FileDeclarations, topic: string, l10n: Localizer): ClusterFile {
+  const problem = file.problemsByTopic.get(topic);
+  if (problem !== undefined) throw new UsageError(describeFileProblem(problem, l10n));
+  return file.content;
+}
+
+export function describeFileProblem({ line, message }: FileProblemLine, l10n: Localizer): string {
+  return l10n.t('Correct line {0} of {1} first: {2}', line, clusterFilePath, message);
 }

@@ -25,7 +25,6 @@ export function getTopicState(topic: string, context: PublishContext): TopicStat
     ...context,
     topic,
     evidence,
-    service: context.assumesEmptyTopics ? undefined : context.service,
     onWarning: (text, remedies) => warnings.push(withRemedies(text, remedies, context)),
   });
   const state = {

@@ -55,8 +55,6 @@ export interface PublishContext extends EncoderContext {
   readonly assumesEmptyTopics?: boolean | undefined;
   /** Returns the random seed of the next block. The same seeds generate the same data. */
   readonly nextRandomSeed?: () => number;
-  /** Called before the schemas of a block's topic are chosen. If it returns false, the block fails. */
-  prepareTopic?(topic: string): Promise<boolean>;
 }
 
 export interface PublishOptions {
@@ -140,12 +138,10 @@ export async function prepareProducer(
       : await readRowFile(rowFile, context);
   if ('failure' in rowResult)
     return { failure: { message: maskSecrets(rowResult.failure, scope.variables) } };
-  if ((await context.prepareTopic?.(planResult.plan.topic.text)) === false) {
-    const message = context.l10n.t('No message was published, because the cluster file is not applied.');
-    return { failure: { message, isCancelled: true } };
-  }
   const allowsMismatch = findPragma(block, allowMismatchPragma) !== undefined;
   const { encoders } = getTopicState(planResult.plan.topic.text, context);
+  const conflict = await encoders.checkTopic();
+  if (conflict !== undefined) return { failure: { message: maskSecrets(conflict.text, scope.variables) } };
   const loaded = await withEncoders(
     planResult.plan,
     async (request) => {
@@ -356,7 +352,8 @@ function renderRow(
     const { code, template, values } = rendered.problem;
     const error = new LineError(line, template, ...values);
     const followsTopic = plan.unformattedSides.some((side) => plan.encoders?.[side] !== undefined);
-    throw followsTopic && code === 'schema-value' ? error.withRemedies('notEncodable', sendAsTyped) : error;
+    if (code === 'schema-value') error.withRemedies('notEncodable', ...(followsTopic ? [sendAsTyped] : []));
+    throw error;
   }
   const { record, text } = rendered.value;
   const { partition, key, value, headers } = record;

@@ -6,7 +6,6 @@ export const internalCommands = {
   'eddy.cluster.useOtherPorts': {},
   'eddy.cluster.startTemporary': {},
   'eddy.cluster.openPortSetting': {},
-  'eddy.project.applyForTopic': {},
   'eddy.topic.reveal': {},
   'eddy.cluster.editLogin': { target: 'savedCluster' },
   'eddy.schemas.retry': { target: 'registry' },

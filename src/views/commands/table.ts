@@ -259,7 +259,7 @@ export const commandTable = {
   'eddy.topic.publish': { title: 'Publish Test Message (Produce)', icon: 'send', target: 'topic',
     palette: true, menus: [rowItem(userTopic, 'inline@1', '1_topic@1')] },
   'eddy.topic.publishFile': { title: 'Publish Messages from a File…', target: 'topic', writes: true,
-    takesCluster: true, palette: connected, menus: [submenuItem('eddy.topic.more', '1_topic@2')] },
+    palette: connected, menus: [submenuItem('eddy.topic.more', '1_topic@2')] },
   'eddy.topic.newKafkaFile': { title: 'New .kafka File from Topic', target: 'topic', palette: connected,
     menus: [submenuItem('eddy.topic.more', '1_topic@3')] },
 

@@ -55,7 +55,6 @@ export function createDashboardSession(inputs: DashboardInputs): DashboardSessio
       connection: () => access.current,
     }),
     readClusterFile: project.readClusterFile,
-    prepareTopic: async (topic) => (await access.prepareTopic?.(topic, host)) ?? true,
     confirmNewTopics: (topics) => confirmNewTopics(host, topics, access.choices),
     liveFlow: cluster.liveFlow,
     programs: cluster.liveFlow.programs,

@@ -71,8 +71,6 @@ export interface DashboardClusterAccess {
   /** The nodes and clients of the selected cluster, if it is an Eddy cluster. */
   readonly control: ClusterControl | undefined;
   select(id: string): Promise<void>;
-  /** Returns false if the cluster still lacks the topic's declaration. The user is informed already. */
-  prepareTopic?(topic: string, host: DashboardHost): Promise<boolean>;
   /** Fires when `current` or `choices` changes. */
   onDidChange(listener: () => void): Disposable;
   /**

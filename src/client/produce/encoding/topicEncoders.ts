@@ -2,6 +2,7 @@
  * Loads the encoders of a topic for which the user has selected none. It applies the topic's entry in
  * `.eddy/schemas.json`, or else collects the evidence from which `chooseSchema` decides.
  */
+
 import { readFormat } from '../../../formats/kafkaFile/formats.ts';
 import {
   chooseSchema,
@@ -15,6 +16,7 @@ import {
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import { parseSchemaOrigin, type RequestedSchema } from '../../../formats/schema/origin.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
+import type { ClusterService } from '../../clusterService.ts';
 import {
   type EncoderContext,
   type LoadedEncoder,
@@ -23,13 +25,18 @@ import {
 } from '../../schemas/encoder.ts';
 import { isFromOtherContext } from '../../schemas/subjectContext.ts';
 import { findTopicChoice } from '../../schemas/topicChoices.ts';
+import type { ProjectGuard } from '../projectGuard.ts';
 import { type RecentMessages, type SampleSource, TopicEvidence } from '../topicEvidence.ts';
 import { classifyPayloads, classifyWithSchema } from './classifyPayloads.ts';
 import type { PayloadEncoder, PayloadEncoders } from './payloadEncoders.ts';
 
 export interface EncodedTopic extends EncoderContext {
   /** If undefined, the topic counts as empty. */
-  readonly service?: SampleSource | undefined;
+  readonly service?: (SampleSource & Partial<Pick<ClusterService, 'profile'>>) | undefined;
+  /** True for the seeds of a reset. Their encoding must not depend on the messages that it removes. */
+  readonly assumesEmptyTopics?: boolean | undefined;
+  /** True if the encoders are only for a sample or a hint, which need not wait for the cluster file. */
+  readonly isPreview?: boolean;
   /** Shares the read of the topic with the partitioner and the warnings. */
   readonly evidence?: TopicEvidence | undefined;
   readonly topic: string;
@@ -57,6 +64,8 @@ export class TopicEncoders {
   readonly #addsId: boolean;
   readonly #evidence: TopicEvidence | undefined;
   readonly #chosen = new Map<RecordSide, Promise<PayloadEncoder | undefined>>();
+  readonly #guard: ProjectGuard | undefined;
+  #topicConflict: Promise<SchemaConflict | undefined> | undefined;
   #recent: Promise<RecentMessages> | undefined;
   #awaited: Promise<RecentMessages> | undefined;
 
@@ -65,7 +74,15 @@ export class TopicEncoders {
     this.#omitsId = writesId === false;
     this.#addsId = writesId === true;
     this.#target = this.#omitsId ? { ...target, registry: undefined } : target;
-    this.#evidence = target.service && (target.evidence ?? new TopicEvidence(target.service));
+    const { service, evidence, assumesEmptyTopics, isPreview } = target;
+    this.#evidence = assumesEmptyTopics ? undefined : service && (evidence ?? new TopicEvidence(service));
+    this.#guard = isPreview ? undefined : service?.profile?.projectGuard;
+  }
+
+  /** Returns the topic's conflict with the cluster file. Without this call, the pipeline reports it later. */
+  async checkTopic(): Promise<SchemaConflict | undefined> {
+    this.#topicConflict ??= this.#guard?.checkTopic({ ...this.#target, allowsFix: true });
+    return await this.#topicConflict;
   }
 
   /**
@@ -116,6 +133,8 @@ export class TopicEncoders {
       formatText === undefined || formatText === 'json' ? undefined : readFormat(formatText, false);
     const format = parsed !== undefined && 'value' in parsed ? parsed.value : undefined;
     if (format !== undefined && format.name !== 'schema') return { format, isExplicit: false };
+    const conflict = this.#omitsId || frame === 'none' ? undefined : await this.#checkDeclared(side);
+    if (conflict !== undefined) return toRejectingEncoder(conflict);
     if ((format ?? file ?? subject) === undefined)
       return this.#omitsId || frame === 'none' ? undefined : await this.#followEvidence(side);
     const requested = format ?? topicSchemaRequest;
@@ -123,6 +142,12 @@ export class TopicEncoders {
     return (await this.lacksSchemaId(side, encoder))
       ? toRejectingEncoder(describeMissingRegistry(side, l10n))
       : encoder;
+  }
+
+  async #checkDeclared(side: RecordSide): Promise<SchemaConflict | undefined> {
+    const isEmpty = async () => (await (await this.#readRecent()).readAll()).length === 0;
+    const target = { ...this.#target, allowsFix: true };
+    return (await this.checkTopic()) ?? (await this.#guard?.checkSubject(target, side, isEmpty));
   }
 
   async #followEvidence(side: RecordSide): Promise<PayloadEncoder | undefined> {
@@ -181,7 +206,7 @@ export async function loadTopicEncoders(
   context: Omit<EncodedTopic, 'topic'>,
   sides: readonly RecordSide[] = ['key', 'value'],
 ): Promise<{ readonly encoders: PayloadEncoders } | { readonly conflict: SchemaConflict }> {
-  const topicEncoders = new TopicEncoders({ ...context, topic });
+  const topicEncoders = new TopicEncoders({ ...context, topic, isPreview: true });
   const encoders = new Map<RecordSide, PayloadEncoder>();
   for (const side of sides) {
     const encoder = await topicEncoders.choose(side);

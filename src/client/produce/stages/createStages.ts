@@ -1,5 +1,7 @@
 /** The checks and transformations between encoding and sending. Every front end uses this list. */
+import { LineError } from '../../../formats/messages/lineError.ts';
 import type { LineMessage } from '../input/messageReader.ts';
+import { runAfter } from '../send/sendCancellation.ts';
 import { createOriginalPartitionStage } from './originalPartitionStage.ts';
 import type { PublishStage, StageContext } from './publishStage.ts';
 import { createRetryHeaderStage } from './retryHeaderStage.ts';
@@ -14,11 +16,22 @@ const maxComparedMessages = 1_000;
 
 /** Returns the stages in the order in which they run. */
 export function createStages(context: StageContext): readonly PublishStage[] {
-  const stages: PublishStage[] = [createRetryHeaderStage(context)];
+  const stages: PublishStage[] = [createProjectStage(context), createRetryHeaderStage(context)];
   if (context.comparesShape !== false) stages.push(createShapeStage(context));
   stages.push(createTimestampStage(context));
   if (!context.keepsPartition) stages.push(createOriginalPartitionStage(context));
   return [...stages, createTombstoneStage(context)];
+}
+
+function createProjectStage({ service, topic, l10n, produceOptions }: StageContext): PublishStage {
+  let isChecked = false;
+  return async (batch) => {
+    const check = isChecked ? undefined : service.profile.projectGuard?.checkTopic({ topic, l10n });
+    const conflict = check && (await runAfter(check, produceOptions.signal, () => check).catch(() => {}));
+    if (conflict) throw new LineError(batch[0]?.line ?? 1, '{0}', conflict.text).withRemedies(conflict.code);
+    isChecked = true;
+    return batch;
+  };
 }
 
 function createShapeStage(context: StageContext): PublishStage {

@@ -115,6 +115,9 @@ export class ClusterLifecycle {
     if (!launch.isRestart) await this.refreshSavedData();
     const restartsWithData = command === 'restart' && this.state === 'onDisk' && place === 'disk';
     if (restartsWithData && !(await this.#confirmBrokerCount(launch))) return;
+    // Only stored data has a copy of the applied file, which can replace a file with errors.
+    const needsFile = launch.isRestart && steps.includes('launch') && !restartsWithData;
+    if (needsFile && !(await this.#host.checkClusterFile())) return;
     for (const step of steps) {
       if (signal.aborted) return;
       await this.#runStep(step, launch).finally(() => this.refreshSavedData());

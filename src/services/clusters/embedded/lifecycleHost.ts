@@ -30,6 +30,8 @@ export interface LifecycleHost {
   hasSelectedDisk(): boolean;
   /** Unlike `plan`, it never prompts or notifies. Returns undefined if the configuration is invalid. */
   readConfiguredBrokerCount(): Promise<number | undefined>;
+  /** Returns false after notifying the user that a start would reject the cluster file. */
+  checkClusterFile(): Promise<boolean>;
   /** Returns undefined if the user cancels, or after it has reported an invalid configuration. */
   plan(request: PlanRequest): Promise<ServerOptions | undefined>;
   /** Calls `start`, and applies the cluster file if the cluster then runs. */

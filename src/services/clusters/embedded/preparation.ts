@@ -26,14 +26,18 @@ export interface Preparation {
   readonly options: ServerOptions;
 }
 
-/** @param stored undefined at the first start of a cluster, which is the only one that runs the seed files */
+/**
+ * @param stored undefined at the first start of a cluster
+ * @param seeds true for the only start that runs the seed files. It also creates what they need.
+ */
 export function planPreparation(
   file: LoadedClusterFile,
   options: ServerOptions,
   stored: StoredStart | undefined,
+  seeds = stored === undefined,
 ): Preparation {
-  const previous = stored?.applied.content;
-  const content = stored === undefined ? file.content : { ...file.content, seed: [] };
+  const previous = seeds ? undefined : stored?.applied.content;
+  const content = seeds ? file.content : { ...file.content, seed: [] };
   // A start applies no topics, so the configs that were removed from them must remain known.
   // A file with only `disabledRules` would lose its registry through another key.
   const contentToStore =
@@ -51,7 +55,7 @@ export function planPreparation(
 /** Resolves when the file's topics, schemas, ACLs and seed messages are there, or when they are pending. */
 export async function executePreparation(
   { file, previous, options }: Preparation,
-  target: TargetCluster,
+  { registryAdvice, ...target }: TargetCluster & { readonly registryAdvice?: string | undefined },
   signal: AbortSignal,
   log: (warning: string) => void,
 ): Promise<'prepared' | 'pending'> {
@@ -65,6 +69,6 @@ export async function executePreparation(
   const { bootstrapServers, security = {}, schemaRegistry } = target.service.profile;
   const cluster = { options, security, bootstrapServers, registryUrl: schemaRegistry?.url, signal, log };
   const onSkipped = (change: string): void => log(`pending, because it can delete messages: ${change}`);
-  await prepareCluster(file, cluster, { allowsDeletion: false, onSkipped });
+  await prepareCluster(file, { ...cluster, registryAdvice }, { allowsDeletion: false, onSkipped });
   return 'prepared';
 }

@@ -24,6 +24,8 @@ export interface StartFileOptions {
   readonly l10n: Localizer;
   /** Reads the file on disk. Returns undefined if the workspace has none. */
   loadFile(): Promise<LoadedClusterFile | undefined>;
+  /** Called if `loadFile` fails, and the cluster starts with the applied file instead. */
+  reportInvalidFile(error: unknown): void;
   /** Returns undefined if the user cancels the start. */
   confirmChanges(changes: readonly PendingChange[]): Promise<'apply' | 'skip' | undefined>;
 }
@@ -31,12 +33,15 @@ export interface StartFileOptions {
 /** Returns undefined if the user cancels the start. */
 export async function selectStartFile(
   sources: Omit<StartSources, 'file'>,
-  { applied, continuesRun, l10n, loadFile, confirmChanges }: StartFileOptions,
+  { applied, continuesRun, l10n, loadFile, reportInvalidFile, confirmChanges }: StartFileOptions,
 ): Promise<FileSelection | undefined> {
   if (applied === undefined) return { file: await loadFile() };
   const previous = toLoadedFile(applied);
   if (continuesRun) return { file: previous };
-  const current = await loadFile();
+  const current = await loadFile().catch((error: unknown) => {
+    reportInvalidFile(error);
+    return previous;
+  });
   const restart = findRestartReason({ ...sources, file: previous }, current);
   // The project may have moved.
   const unchanged = previous && { ...(current ?? previous), content: previous.content };

@@ -97,7 +97,7 @@ export class AdvisorEncoders {
     // Without a registry, the recent messages cannot select a schema.
     const opened =
       this.#topics.get(topic) ??
-      this.#deps.formSchemas.openTopic({ service: registry && service, registry, topic });
+      this.#deps.formSchemas.openTopic({ service: registry && service, registry, topic, isPreview: true });
     this.#topics.set(topic, opened);
     const encoder = await inBackground(async () => (await opened).choose(side));
     if (encoder?.conflict?.code === 'registryFailure') this.#outage = { topic, side };

@@ -59,7 +59,7 @@ async function register(
 }
 
 async function pickTopicAndPublish(
-  { host, project, cluster: { access, publishHistory } }: ActionInputs,
+  { host, project, cluster: { publishHistory } }: ActionInputs,
   { service, registry }: DashboardConnection,
   knownTopic: string | undefined,
 ): Promise<void> {
@@ -69,7 +69,7 @@ async function pickTopicAndPublish(
     const items = topics.filter(isUserTopic).map(({ name }) => ({ label: name, value: name }));
     topic = await host.pick(items, { title: host.l10n.t('Select a topic') });
   }
-  if (topic === undefined || (await access.prepareTopic?.(topic, host)) === false) return;
+  if (topic === undefined) return;
   const findPayloads = (name: string) => project.findPayloads(name);
   await publishFile({ host, project, service, registry, topic, publishHistory, findPayloads });
 }

@@ -35,7 +35,7 @@ export interface FormSchemas {
   readonly l10n: Localizer;
   load(request: EncoderRequest, registry: RegistryService | undefined): Promise<LoadedEncoder>;
   openTopic(
-    target: Pick<EncodedTopic, 'service' | 'evidence' | 'registry' | 'topic' | 'onWarning'>,
+    target: Pick<EncodedTopic, 'service' | 'evidence' | 'registry' | 'topic' | 'isPreview' | 'onWarning'>,
   ): Promise<TopicEncoders>;
   /** Prompts for a schema. Returns undefined if the user cancels. */
   pick(
@@ -166,7 +166,7 @@ export class DraftSchemas {
   async #choose({ topic, side }: SchemaField): Promise<PayloadEncoder | undefined> {
     const { service, registry } = this.#frame.connection ?? {};
     const cacheKey = [topic, service?.profile.id, registry?.url];
-    const open = () => this.#deps.openTopic({ service, registry, topic });
+    const open = () => this.#deps.openTopic({ service, registry, topic, isPreview: true });
     return await (await this.#topicCache.get(cacheKey, this.#frame.now(), open)).choose(side);
   }
 

@@ -14,8 +14,6 @@ export interface PublishDependencies extends TestMessageDependencies, AdvisorDep
   readonly rules: TopicNameRules;
   /** Returns the configured partition and replica counts for a new topic. */
   topicDefaults(): TopicDefaults;
-  /** Returns false if the cluster still lacks the topic's declaration. The user is informed already. */
-  readonly prepareTopic?: ((topic: string) => Promise<boolean>) | undefined;
   explainNaming(): void;
   clusters(): ClusterChoices;
   startCluster(): Promise<unknown>;

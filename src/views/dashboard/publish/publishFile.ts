@@ -219,7 +219,8 @@ async function showLineError(
   const canOpen = openLine !== undefined && path !== undefined;
   const actions = canOpen ? [open, options] : [options];
   const keep = l10n.t('Publish, Keep Partitions');
-  if (error instanceof EncodingError && error.code !== 'schemaRule') actions.push(unencoded);
+  if (error instanceof EncodingError && !['schemaRule', 'notApplied'].includes(error.code))
+    actions.push(unencoded);
   if (error.code === 'unknownPartition') actions.push(keep);
   const choice = await host.notify('error', text, ...actions);
   if (canOpen && choice === open) await openLine(path, error.line - 1);

@@ -150,7 +150,6 @@ export class PublishSession implements ViewSession {
       case 'clearSends':
         return this.#deps.publishHistory.clear(this.#deps.clusters().selected);
       case 'createTopic':
-        if (!(await this.#prepareTopic(request.topic))) return;
         return await this.#createTopic(request.topic);
       case 'explainNaming':
         return this.#deps.explainNaming();
@@ -168,9 +167,7 @@ export class PublishSession implements ViewSession {
   async #confirm({ id, draft }: SendRequest, count: number): Promise<boolean> {
     const { connection } = this.#frame;
     if (connection === undefined) return true;
-    const isConfirmed =
-      (await this.#deps.confirmMany(connection.service.profile, draft.topic, count)) &&
-      (await this.#prepareTopic(draft.topic));
+    const isConfirmed = await this.#deps.confirmMany(connection.service.profile, draft.topic, count);
     if (isConfirmed) return this.#checkCurrent({ id, connection });
     this.#postProblems(id, []);
     return false;
@@ -188,7 +185,6 @@ export class PublishSession implements ViewSession {
       if (this.#frame.connection === undefined && selected === 'embedded') {
         await this.#deps.startCluster();
         await this.#frame.refreshMetadata();
-        if (isWanted() && !(await this.#prepareTopic(topic))) controller.abort();
       }
       if (isWanted()) await this.#createTopic(topic);
     } catch (error) {
@@ -266,6 +262,7 @@ export class PublishSession implements ViewSession {
     const loaded = await loading.finally(() => this.#abortControllers.delete(id));
     if (controller.signal.aborted) return undefined;
     if ('plan' in loaded) return { ...prepared, ...loaded };
+    if (!this.#checkCurrent(prepared)) return undefined;
     const { l10n } = this.#deps.formSchemas;
     const reason = appendFileRemedies(loaded.failure.message, loaded.failure.remedies, l10n);
     const message = l10n.t('No message was published. {0}', reason);
@@ -355,21 +352,19 @@ export class PublishSession implements ViewSession {
     });
   }
 
-  async #prepareTopic(topic: string): Promise<boolean> {
-    if (this.#deps.prepareTopic === undefined) return true;
-    if (!(await this.#deps.prepareTopic(topic))) return false;
-    if (!this.#canSend({ topic })) await this.#frame.refreshMetadata();
-    return true;
-  }
-
   async #createTopic(name: string): Promise<void> {
     const { connection } = this.#frame;
     const info = this.#inspector.inspect(name, '', '');
     if (connection === undefined || info === undefined || info.exists || info.creationError !== null) {
       return;
     }
-    const { partitions, replicas } = info;
-    await connection.service.createTopic({ name, partitions, replicationFactor: replicas });
+    const { service } = connection;
+    const { l10n } = this.#deps.formSchemas;
+    const conflict = await service.profile.projectGuard?.checkTopic({ topic: name, l10n, allowsFix: true });
+    if (conflict !== undefined) throw new Error(conflict.text);
+    // Apply may have created the topic.
+    if ((await service.metadata([name])).topics.every((topic) => topic.name !== name))
+      await service.createTopic({ name, partitions: info.partitions, replicationFactor: info.replicas });
     this.#frame.clearActionError();
     await this.#frame.refreshMetadata();
   }

@@ -177,8 +177,10 @@ async function encodeValues(
     });
   try {
     return encode(encoders);
-  } catch (error) {
-    if (!(error instanceof EncodingError)) throw error;
+  } catch (thrown) {
+    const guard = target.service.profile.projectGuard;
+    const error = (await guard?.explainError({ topic: target.topic, l10n: host.l10n }, thrown)) ?? thrown;
+    if (!(error instanceof EncodingError) || error.code === 'notApplied') throw error;
     const reason = error.localize(host.l10n);
     const text = values.length === 1 ? reason : host.l10n.t('Message {0}: {1}', messageNumber, reason);
     return (await offerUnencoded(host, text)) ? encode(noEncoders) : undefined;

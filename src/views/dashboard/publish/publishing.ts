@@ -146,7 +146,8 @@ export function* renderCopies(
     const copy = adjust?.(text.value) ?? text.value;
     onKey?.(copy.key ?? '');
     const rendered = encodeRecord(plan, copy);
-    if ('problem' in rendered) throw new LineError(index + 1, '{0}', problemText(rendered.problem));
+    if ('problem' in rendered)
+      throw new LineError(index + 1, '{0}', problemText(rendered.problem)).withRemedies('notEncodable');
     let partition = isRoundRobin ? index % partitions : rendered.value.partition;
     // New IDs can replace the key of a copy.
     if (copy.key === text.value.key) partition ??= findOriginalPartition(draft);

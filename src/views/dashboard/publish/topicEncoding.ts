@@ -29,7 +29,7 @@ export function createStatedLoader(
     const context = await createEncoderContext(target, target.registry);
     const { service, topic, evidence } = target;
     const encoded = { ...context, service, topic, evidence };
-    return await loadStatedEncoder(stated, new TopicEncoders(encoded), encoded);
+    return await loadStatedEncoder(stated, new TopicEncoders({ ...encoded, isPreview: true }), encoded);
   };
 }
 

@@ -9,7 +9,9 @@ describe('eddy ui with a pending cluster file', () => {
   const { startEddy, open, folder } = useFolderFixture();
 
   async function openProject() {
+    const { client, profile, server, port } = await startEddy({ schemaRegistryPort: 0 });
     const content = {
+      port,
       topics: { payments: { partitions: 4, replicationFactor: 3, configs: { 'retention.ms': 60_000 } } },
       schemas: { 'orders-value': 'order.avsc' },
     };
@@ -18,7 +20,6 @@ describe('eddy ui with a pending cluster file', () => {
       'order.avsc': '"string"',
       'app.ts': producerSource('payments'),
     });
-    const { client, profile, server } = await startEddy({ schemaRegistryPort: 0 });
     const { openTab, cluster } = await open({
       ...profile,
       schemaRegistry: { url: server.schemaRegistry?.url ?? '' },
@@ -44,38 +45,27 @@ describe('eddy ui with a pending cluster file', () => {
   it('does not create a declared topic from Publish', async () => {
     const { client, tab } = await openProject();
     await tab.session.receive({ type: 'createTopic', topic: 'payments' });
+    assert.match(JSON.stringify(tab.last('error')), /declares the topic payments/);
     await tab.session.receive({
       type: 'publish',
       id: 'a',
       draft: { ...draft, topic: 'payments' },
       setsUp: true,
     });
-    assert.match(tab.getOutput(), /declares the topic payments, which does not exist yet.*eddy apply/);
-    assert.deepEqual(tab.last('draftProblems'), { type: 'draftProblems', id: 'a', problems: [] });
+    assert.match(
+      JSON.stringify(tab.last('draftProblems')),
+      /declares the topic payments, which does not exist yet.*eddy apply/,
+    );
     assert.ok((await client.metadata()).topics.every(({ name }) => name !== 'payments'));
-  });
-
-  it('does not publish while a declared subject is missing', async () => {
-    const { client, tab } = await openProject();
-    await tab.session.receive({ type: 'publish', id: 'a', draft });
-    assert.match(tab.getOutput(), /declares the subject orders-value, which is not registered yet/);
-    assert.equal((await client.offsets(['orders']))[0]?.high, 0);
-  });
-
-  it('does not publish a file while a declared subject is missing', async () => {
-    const { client, tab } = await openProject();
-    await tab.session.receive({ type: 'publishFile', topic: 'orders' });
-    assert.equal((await client.offsets(['orders']))[0]?.high, 0);
-    assert.match(tab.getOutput(), /declares the subject orders-value, which is not registered yet/);
   });
 
   describe('on a cluster without a registry', () => {
     async function publish(topic: string, { registryUrl = '', ignoresClusterFile = false } = {}) {
       const schemas = { 'orders-value': 'order.avsc', 'payments-value': 'order.avsc' };
-      const content = { topics: { payments: {} }, schemas };
-      folder.write({ '.eddy/cluster.json': JSON.stringify(content), 'order.avsc': '"string"' });
       const topics = ['orders', 'notes'].map((name) => ({ name, partitions: 1 }));
-      const { client, profile } = await startEddy({ topics });
+      const { client, profile, port } = await startEddy({ topics });
+      const content = { port, topics: { payments: {} }, schemas };
+      folder.write({ '.eddy/cluster.json': JSON.stringify(content), 'order.avsc': '"string"' });
       const { openTab, cluster } = await open(
         registryUrl === '' ? profile : { ...profile, schemaRegistry: { url: registryUrl } },
         { ignoresClusterFile },
@@ -83,19 +73,18 @@ describe('eddy ui with a pending cluster file', () => {
       await eventually('the nodes', () => cluster.access.control);
       const tab = openTab();
       await tab.session.receive({ type: 'ready', view: 'publish' });
-      await tab.session.receive({ type: 'publish', id: 'a', draft: { ...draft, topic, valueFormat: '' } });
+      await tab.session.receive({
+        type: 'publish',
+        id: 'a',
+        draft: { ...draft, topic, valueFormat: '' },
+        setsUp: true,
+      });
       return { output: tab.getOutput(), count: async () => (await client.offsets([topic]))[0]?.high };
     }
 
-    it('does not publish to a topic with a declared subject', async () => {
-      const { output, count } = await publish('orders');
-      assert.equal(await count(), 0);
-      assert.match(output, /declares the subject orders-value.*has no schema registry\. Restart it/);
-    });
-
     it('does not advise "eddy apply" for a missing topic, because it cannot start the registry', async () => {
       const { output } = await publish('payments');
-      assert.match(output, /declares the subject payments-value.*has no schema registry/);
+      assert.match(output, /declares the topic payments.*has no schema registry/);
       assert.doesNotMatch(output, /eddy apply/);
     });
 

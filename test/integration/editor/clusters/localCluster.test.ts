@@ -1,6 +1,9 @@
 /** Tests overlapping commands and the cluster file of a window, with real brokers and a fake VS Code. */
+
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { findFreePortRange } from '../../../../scripts/codeServer.ts';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
@@ -15,6 +18,7 @@ import { cleanUp, eventually } from '../../../conformance/support.ts';
 import { RawClient } from '../../../storedData/rawClient.ts';
 import { temporaryDirectory } from '../../../unit/cluster/server/storage/temporaryDirectory.ts';
 import {
+  commands,
   EventEmitter,
   resetUser,
   stub,
@@ -424,6 +428,92 @@ describe('LocalCluster', () => {
       assert.match(await reset('Apply'), /Applied .*\nwarning: Reset the embedded cluster\?$/);
       assert.match(await reset('Reset'), /^warning: Reset .*\nstatus: The cluster was reset$/);
       assert.deepEqual(await new RawClient(port).read('orders'), ['1:a', '2:b']);
+    });
+  });
+
+  describe('with a seeded Avro topic', () => {
+    const seeded = { topics: { orders: { partitions: 1 } }, seed: ['seed.kafka'] };
+    const content = { ...seeded, schemas: { 'orders-value': 'order.avsc' } };
+    const readOrders = () => new RawClient(port).read('orders');
+
+    function writeProject(file: object): void {
+      const folder = selectProject('shop', file);
+      writeFileSync(join(folder, 'order.avsc'), '"int"');
+      writeFileSync(join(folder, 'seed.kafka'), 'PRODUCER\ntopic: orders\n7');
+    }
+
+    it('offers Apply before a reset deletes anything, and then seeds with the schema', async () => {
+      user.settings = { ...user.settings, 'eddy.cluster.schemaRegistry.port': port + 1 };
+      writeProject(seeded);
+      const local = openWindow();
+      await local.start();
+      const command = commands.registerCommand('eddy.project.apply', (reason: unknown) =>
+        applyPendingChanges(local, stub, String(reason)),
+      );
+      clean.defer(async () => command.dispose());
+      writeProject(content);
+      await assert.rejects(local.reset(), /declares the subject orders-value.*Apply Cluster File/);
+      assert.deepEqual(await readOrders(), ['0:7']);
+      user.selects = 'Apply';
+      await local.reset();
+      assert.match((await readOrders()).join(), /^1:\0/);
+    });
+
+    it('seeds at the first start that has a registry, and only then', async () => {
+      user.settings = { ...user.settings, 'eddy.cluster.schemaRegistry.port': port + 1 };
+      const blocker = createServer().listen(port + 1, '127.0.0.1');
+      clean.defer(async () => void blocker.close());
+      await once(blocker, 'listening');
+      writeProject(content);
+      const local = openWindow();
+      await local.start();
+      await local.restart();
+      assert.match(user.messages.join('\n'), new RegExp(`seed files wait.*Port ${port + 1} .*not available`));
+      assert.deepEqual(await readOrders(), []);
+      await once(blocker.close(), 'close');
+      user.messages = [];
+      await local.restart();
+      await local.restart();
+      assert.match((await readOrders()).join(), /^0:\0[^,]*$/);
+      assert.doesNotMatch(user.messages.join('\n'), /warning|error/);
+    });
+
+    it('sends nothing and names the setting that turns the registry off', async () => {
+      writeProject(content);
+      const local = openWindow();
+      await local.start();
+      const advice = /declares the subject orders-value.*The setting eddy.cluster.schemaRegistry.port turns/;
+      assert.match(user.messages.join('\n'), advice);
+      await assert.rejects(local.reset(), advice);
+      assert.deepEqual(await readOrders(), []);
+    });
+  });
+
+  describe('after a typo in the file', () => {
+    async function restartWithTypo(): Promise<InstanceType<typeof LocalCluster>> {
+      selectProject('shop', { topics: { orders: {} } });
+      const local = openWindow();
+      await local.start();
+      selectProject('shop', { topics: { orders: { partitons: 1 } } });
+      user.selects = 'Delete and Restart';
+      await local.restart();
+      assert.equal(local.status.kind, 'running');
+      return local;
+    }
+
+    it('restarts a stored cluster with the applied file, and reports the line', async () => {
+      const local = await restartWithTypo();
+      assert.deepEqual(local.projectFile?.content.topics, { orders: {} });
+      assert.match(
+        user.messages.join('\n'),
+        /starts with the file that was last applied: .*cluster.json:1: /,
+      );
+    });
+
+    it('does not stop a temporary cluster', async () => {
+      user.settings = { ...user.settings, 'eddy.cluster.persistence': 'none' };
+      await restartWithTypo();
+      assert.match(user.messages.join('\n'), /was not restarted.*cluster.json:1: /);
     });
   });
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { localError } from '../../../../src/client/errors.ts';
 import { createRunVariables } from '../../../../src/services/run/variables.ts';
-import { commands, EventEmitter, resetUser, stub, Uri, user, withStubs, workspace } from '../fakeVscode.ts';
+import { EventEmitter, resetUser, stub, Uri, user, withStubs, workspace } from '../fakeVscode.ts';
 
 const { Consumers } = await import('../../../../src/editor/kafkaFiles/consumers.ts');
 const { FailureNotifier } = await import('../../../../src/editor/kafkaFiles/failureNotifier.ts');
@@ -68,18 +68,13 @@ async function passesProducerChecks(scenario: Scenario): Promise<boolean> {
 
 describe('a block whose topic is not in the cached metadata', () => {
   const { openTextDocument } = workspace;
-  let declarationCheck: { dispose(): void };
 
-  before(() => {
-    declarationCheck = commands.registerCommand('eddy.project.applyForTopic', () => true);
-  });
   beforeEach(() => {
     resetUser();
     workspace.openTextDocument = async () => ({ version: 1, getText: () => text, uri });
     Object.assign(Uri, { parse: () => uri });
   });
   after(() => {
-    declarationCheck.dispose();
     Object.assign(workspace, { openTextDocument });
     Object.assign(Uri, { parse: stub });
   });

@@ -97,6 +97,7 @@ export class TestWindow {
     return {
       readConfiguredPlace: () => this.settings.place,
       hasSelectedDisk: () => this.settings.hasSelectedDisk,
+      checkClusterFile: async () => true,
       readConfiguredBrokerCount: async () => this.settings.brokers,
       plan: async (request) => this.#plan(request),
       launch: (_, start) => start(),

@@ -59,7 +59,7 @@ describe('an input that is too large for the queue', () => {
   async function publish(secondPass: LineMessage[], produce = async () => []): Promise<string[]> {
     const warnings: string[] = [];
     const pipeline = new PublishPipeline({
-      service: { metadata: () => Promise.reject(new Error('Denied.')), produce } as never,
+      service: { profile: {}, metadata: () => Promise.reject(new Error('Denied.')), produce } as never,
       registry: undefined,
       topic: 't',
       l10n: englishLocalizer,

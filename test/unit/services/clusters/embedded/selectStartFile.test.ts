@@ -25,6 +25,7 @@ function select(current: LoadedClusterFile | undefined, options: Partial<StartFi
     continuesRun: false,
     l10n: englishLocalizer,
     loadFile: async () => current,
+    reportInvalidFile: assert.ifError,
     confirmChanges: () => assert.fail('unexpected prompt'),
     ...options,
   });

@@ -37,6 +37,7 @@ const draft: Draft = {
 
 /** A fake broker with three partitions that fails the batch at the given index. */
 class FakeBroker {
+  readonly profile = { id: 'test', name: 'test', bootstrapServers: [] };
   readonly batches: (readonly RecordToSend[])[] = [];
   readonly acks: ProduceOptions['acks'][] = [];
   retryErrors: readonly KafkaError[] = [];

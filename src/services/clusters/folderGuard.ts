@@ -1,0 +1,26 @@
+/** Applies the nearest cluster file of a folder to a cluster that may or may not be the project's own. */
+import {
+  ClusterFileGuard,
+  describeRegistryRestart,
+  type GuardedProject,
+} from '../project/clusterFileGuard.ts';
+import { findClusterFile } from '../project/loadClusterFile.ts';
+import { readDeclarations } from '../project/readDeclarations.ts';
+import { isProjectCluster } from './isProjectCluster.ts';
+
+export interface FolderGuardOptions extends Pick<GuardedProject, 'getCluster' | 'describeApply'> {
+  readonly folder: string;
+  /** Replaces the nearest file. */
+  readonly path?: string | undefined;
+  /** True if the cluster is known to be the project's, such as that of its editor window. */
+  readonly isOwn?: boolean;
+}
+
+export function createFolderGuard({ folder, path, isOwn, ...project }: FolderGuardOptions): ClusterFileGuard {
+  return new ClusterFileGuard({
+    ...project,
+    readFile: async (l10n) => readDeclarations(path ?? (await findClusterFile(folder, () => {})), l10n),
+    isProjectCluster: async (file) => isOwn || (await isProjectCluster(project.getCluster().service, file)),
+    describeNoRegistry: (_file, l10n) => describeRegistryRestart(l10n),
+  });
+}
