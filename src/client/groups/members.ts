@@ -9,13 +9,9 @@ const memberNumbers = new BoundedMap<string, { readonly name: string; readonly n
   maxNumberedMembers,
 );
 
-/**
- * Returns true if an admin can remove the member. Kafka allows it for members that use the classic protocol,
- * and for static members that use the consumer protocol.
- */
-export function isRemovable({ type }: Pick<GroupDetail, 'type'>, member: GroupMember): boolean {
-  if (type === 'consumer') return member.isClassic === true || member.groupInstanceId !== undefined;
-  return type === undefined || type === 'classic';
+/** Returns true if an admin can remove the group's members. Share and streams groups do not allow it. */
+export function hasRemovableMembers({ type = 'classic' }: Pick<GroupDetail, 'type'>): boolean {
+  return type === 'classic' || type === 'consumer';
 }
 
 /** Returns the name under which the views show a member. */

@@ -4,7 +4,6 @@ import type { AdminService } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { GroupDetail, GroupMember } from '../model.ts';
 import { createOutdatedResult, type GroupPlan } from './groupPlan.ts';
-import { isRemovable } from './members.ts';
 
 export interface MemberRemovalPlan extends GroupPlan {
   readonly member: GroupMember;
@@ -43,9 +42,18 @@ export async function evictMembers(
   const identities = members.map((member) => ({
     memberId: member.memberId,
     groupInstanceId: member.groupInstanceId,
-    heartbeatType: group.type === 'classic' || isRemovable(group, member) ? undefined : group.type,
+    heartbeatType: selectHeartbeatType(group, member),
   }));
   const failures = await admin.removeMembers(group.groupId, identities);
   const failure = failures.find(({ error }) => error.name !== 'UNKNOWN_MEMBER_ID');
   if (failure !== undefined) throw failure.error;
+}
+
+/**
+ * Returns undefined if LeaveGroup removes the member. Otherwise, a heartbeat leaves in its name. That
+ * includes a dynamic member of the consumer protocol, which LeaveGroup does not remove in Eddy 0.17.
+ */
+function selectHeartbeatType({ type }: GroupDetail, { isClassic, groupInstanceId }: GroupMember) {
+  if (type === 'classic') return undefined;
+  return type === 'consumer' && (isClassic === true || groupInstanceId !== undefined) ? undefined : type;
 }

@@ -7,7 +7,7 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { formatOffset } from '../../base/kafka/formatOffset.ts';
 import { isPracticeClientId } from '../../base/kafka/practiceClientId.ts';
 import type { TopicPartition } from '../../base/kafka/topicPartition.ts';
-import { isRemovable } from '../../client/groups/members.ts';
+import { hasRemovableMembers } from '../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition, StreamsTasks } from '../../client/model.ts';
 import { commaList, joinLabels } from './labels.ts';
 
@@ -81,10 +81,9 @@ export function isAssignedTo({ assignment }: GroupMember, { topic, partition }: 
 /** Adds `.fixed` if Kafka cannot remove the member, which hides Remove Member from its menu. */
 export function memberContext(group: GroupDetail, member: GroupMember): string {
   const kind = isPracticeClientId(member.clientId) ? 'practiceMember' : 'member';
-  return isRemovable(group, member) ? kind : `${kind}.fixed`;
+  return hasRemovableMembers(group) ? kind : `${kind}.fixed`;
 }
 
 export function groupContext(group: GroupDetail): string {
-  const { type = 'classic', members } = group;
-  return type === 'classic' || members.some((member) => isRemovable(group, member)) ? 'group' : 'group.fixed';
+  return hasRemovableMembers(group) ? 'group' : 'group.fixed';
 }

@@ -11,7 +11,7 @@ import {
 } from '../../../client/groups/deleteGroup.ts';
 import { executeOffsetDeletion, planOffsetDeletion } from '../../../client/groups/deleteOffsets.ts';
 import { createGroupPlan } from '../../../client/groups/groupPlan.ts';
-import { assignMemberNames, isRemovable } from '../../../client/groups/members.ts';
+import { assignMemberNames, hasRemovableMembers } from '../../../client/groups/members.ts';
 import { executeMemberRemoval } from '../../../client/groups/removeMembers.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../../../client/model.ts';
 import { describeTemporaryGroups } from '../../../cluster/diagnosis/progress/describeProgress.ts';
@@ -71,9 +71,9 @@ export async function removeMember(
   const described = await host.loadForPrompt(service.describeGroup(group));
   if (described === undefined) return;
   const detail = programs?.addPrograms(described) ?? described;
-  const members = detail.members.filter((candidate) => isRemovable(detail, candidate));
-  if (detail.members.length === 0) return void host.notify('info', l10n.t('{0} has no members.', group));
-  if (members.length === 0) {
+  const { members } = detail;
+  if (members.length === 0) return void host.notify('info', l10n.t('{0} has no members.', group));
+  if (!hasRemovableMembers(detail)) {
     const message = l10n.t(
       'Kafka does not remove members of this kind of group. Stop the application instead.',
     );

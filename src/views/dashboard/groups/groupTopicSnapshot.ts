@@ -8,7 +8,7 @@ import { isPracticeClientId } from '../../../base/kafka/practiceClientId.ts';
 import type { TopicPartition } from '../../../base/kafka/topicPartition.ts';
 import { defaultSessionTimeoutMs } from '../../../client/consume/groupReader.ts';
 import { listUnsubscribedTopics } from '../../../client/groups/groupsOfTopic.ts';
-import { assignMemberNames, isRemovable } from '../../../client/groups/members.ts';
+import { assignMemberNames, hasRemovableMembers } from '../../../client/groups/members.ts';
 import type { GroupDetail, TopicInfo } from '../../../client/model.ts';
 import { findOwnerIndex } from '../../../cluster/diagnosis/lag/findOwnerIndex.ts';
 import type { PartitionProgress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
@@ -154,7 +154,7 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     assignor: detail.protocol,
     generation: input.generation,
     epoch: detail.epoch ?? null,
-    canRemove: detail.members.some((member) => isRemovable(detail, member)),
+    canRemove: detail.members.length > 0 && hasRemovableMembers(detail),
     topology: buildSubtopologyRows(detail, input.topics ?? shownTopics),
     rebalancingSince: input.rebalancingSince,
     at: samples.at(-1)?.at ?? 0,

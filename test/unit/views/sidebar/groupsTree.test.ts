@@ -154,12 +154,13 @@ describe('groups tree', () => {
       return nodes.map(({ view }) => [view.context, view.description, view.tooltip].join('\n')).join('\n');
     };
     const consumer = renderGroup({ type: 'consumer', members: [{ ...member, revoking: member.assignment }] });
-    assert.match(consumer, /^group\.fixed\n(.*\n)*Epoch: 4\nMembers that still have to revoke partitions: 1/);
+    assert.match(consumer, /^group\n(.*\n)*Epoch: 4\nMembers that still have to revoke partitions: 1/);
     const share = renderGroup({
       type: 'share',
       members: [member, { ...member, memberId: 'n' }],
       partitions: [{ ...partition, committed: undefined, startOffset: 5, lag: 2 }],
     });
+    assert.match(share, /^group\.fixed\n/);
     assert.match(share, /5 of 9(.*\n)*start offset 5/);
     assert.equal(share.match(/partition 0/g)?.length, 2, 'both read it');
     assert.doesNotMatch(share, /commit/);

@@ -166,12 +166,12 @@ describe('group snapshot', () => {
   });
 
   it('allows removing only members that Kafka can remove', () => {
-    const canRemove = (change: Partial<GroupMember>, type: 'classic' | 'consumer'): boolean =>
-      sampleGroupTopicSnapshot({ type, members: [{ ...member('a', 'a'), ...change }] }).canRemove;
-    assert.equal(canRemove({}, 'classic'), true);
-    assert.equal(canRemove({}, 'consumer'), false);
-    assert.equal(canRemove({ groupInstanceId: 'static' }, 'consumer'), true);
-    assert.equal(canRemove({ isClassic: true }, 'consumer'), true);
+    const canRemove = (type: 'classic' | 'consumer' | 'share', members = [member('a', 'a')]): boolean =>
+      sampleGroupTopicSnapshot({ type, members }).canRemove;
+    assert.equal(canRemove('classic'), true);
+    assert.equal(canRemove('consumer'), true);
+    assert.equal(canRemove('consumer', []), false);
+    assert.equal(canRemove('share'), false);
   });
 
   it('does not count a consumer of another topic as idle', () => {
