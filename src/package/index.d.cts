@@ -202,6 +202,7 @@ export interface Cluster extends AsyncDisposable {
   /**
    * Moves the cluster's clock forward by `7d`, `12h`, `10m`, `45s` or a number of milliseconds. This expires
    * group sessions and transactions, and triggers retention and compaction. The brokers stay up.
+   * With `dataDirectory`, messages and offsets expire only if you set their retention.
    */
   advance(duration: string | number): Promise<void>;
   /**

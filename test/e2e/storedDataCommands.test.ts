@@ -36,7 +36,8 @@ describe('the commands for stored data', function () {
   before('start a cluster with an old message', async () => {
     await startEmptyButton(editor.page).click();
     await row(/^Brokers/).waitFor();
-    await editor.withAdmin((admin) => admin.createTopics({ topics: [{ topic: 'orders' }] }));
+    const configEntries = [{ name: 'retention.ms', value: String(7 * 24 * 60 * 60_000) }];
+    await editor.withAdmin((admin) => admin.createTopics({ topics: [{ topic: 'orders', configEntries }] }));
     const producer = editor.kafka.producer();
     await producer.connect();
     const timestamp = String(Date.now() - 8 * 24 * 60 * 60_000);

@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import type { ClusterOptions, startCluster as StartCluster } from '../../src/package/index.d.cts';
 import type { ClusterFile } from '../../src/services/project/clusterFile.ts';
+import { RawClient } from '../storedData/rawClient.ts';
 import { temporaryDirectory } from '../unit/cluster/server/storage/temporaryDirectory.ts';
 
 const dist = join(import.meta.dirname, '..', '..', 'dist');
@@ -17,10 +18,10 @@ const { startCluster }: { readonly startCluster: typeof StartCluster } = createR
   join(dist, 'package', 'index.cjs'),
 );
 const original: ClusterFile = {
-  configs: { 'log.retention.hours': -1 },
   topics: { own: { configs: { 'retention.ms': 600_000 } }, inherited: {} },
 };
 const changed: ClusterFile = {
+  configs: { 'log.retention.hours': 168 },
   topics: { own: { configs: { 'retention.ms': 6 } }, inherited: { partitions: 4 }, added: {} },
 };
 
@@ -86,6 +87,14 @@ describe('a stored cluster with a changed cluster file', () => {
     assert.deepEqual(await readRetention(changed, { allowDeletion: true }), ['6', '604800000']);
   });
 
+  it('keeps the retention of messages that were stored without a cluster file', async () => {
+    const dataDirectory = join(directory(), 'data');
+    const cluster = await startCluster({ brokers: 1, dataDirectory, topics: { inherited: {} } });
+    await new RawClient(Number(cluster.brokers[0]?.split(':')[1])).produce('inherited', ['a']);
+    await cluster.stop();
+    assert.deepEqual(await readRetention(changed), ['6', '-1']);
+  });
+
   it('applies every change if it has no messages', async () => {
     await readRetention(original, { schemaRegistry: true });
     assert.deepEqual(await readRetention(changed), ['6', '604800000']);
@@ -114,7 +123,7 @@ describe('a stored cluster with a changed cluster file', () => {
     assert.match(first, /new topics in the cluster file: added\n/);
     assert.match(first, /applying a change: add partitions to topic inherited \(3 -> 4\)/);
     for (const stderr of [first, runBroker(changed)]) {
-      assert.match(stderr, /skipped .*log\.retention\.hours: -1 -> not set.*--allow-deletion/);
+      assert.match(stderr, /skipped .*log\.retention\.hours: not set -> 168.*--allow-deletion/);
       assert.match(stderr, /skipped .*retention\.ms: 600000 -> 6\).*--allow-deletion/);
     }
     assert.equal(

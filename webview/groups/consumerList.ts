@@ -52,6 +52,22 @@ function renderConsumerTable(input: ConsumersInput): TemplateResult {
     </div>`;
 }
 
+/** Kafka has no value for an unlimited retention of offsets, so the largest one stands for it. */
+const unlimitedMinutes = 2 ** 31 - 1;
+
+function describeOffsetsRetention(
+  { retentionMinutes, kind }: ConsumersInput['snapshot'],
+  numbers: ConsumersInput['numbers'],
+): string {
+  if (retentionMinutes === null || kind === 'share') return '';
+  if (retentionMinutes === unlimitedMinutes)
+    return l10n.t('Committed offsets are kept for an unlimited time (offsets.retention.minutes).');
+  return l10n.t(
+    'Committed offsets are kept for {0} (offsets.retention.minutes).',
+    numbers.span(retentionMinutes),
+  );
+}
+
 /** The status line already reports that the group has no consumers. */
 function renderNoConsumers({
   offersPractice,
@@ -60,14 +76,8 @@ function renderNoConsumers({
   snapshot,
   numbers,
 }: ConsumersInput): TemplateResult {
-  const { state, retentionMinutes, kind } = snapshot;
-  const text =
-    retentionMinutes === null || kind === 'share'
-      ? ''
-      : l10n.t(
-          'Committed offsets are kept for {0} (offsets.retention.minutes).',
-          numbers.span(retentionMinutes),
-        );
+  const { state } = snapshot;
+  const text = describeOffsetsRetention(snapshot, numbers);
   const addButton = button(
     disableIfReadOnly({
       label: l10n.t('Add practice consumer'),

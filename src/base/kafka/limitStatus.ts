@@ -139,7 +139,7 @@ function listTopicRemedies(
   const useConfigs = l10n.t('Use {0}.', editConfigs);
   switch (obstacle) {
     case 'retention':
-      return [...deletions, l10n.t('Or set its retention.bytes.'), useConfigs];
+      return [...deletions, l10n.t('Or set its retention.bytes per partition.'), useConfigs];
     case 'retentionBytes':
       return deletions;
     case 'stoppedBroker':

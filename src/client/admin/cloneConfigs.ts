@@ -8,6 +8,8 @@ type Overrides = Readonly<Record<string, string>>;
 interface CloneFacts {
   /** Undefined without the DescribeConfigs permission. */
   readonly sourceConfigs: readonly ConfigEntry[] | undefined;
+  /** True if the source's retention is unlimited only because that is the default of a stored Eddy cluster. */
+  readonly hasStoredDefault: boolean;
   /** The limits of a new topic in the target cluster. */
   readonly targetDefaults: TopicLimits;
   readonly replicationFactor: number;
@@ -76,6 +78,7 @@ function proposeConfigs(facts: CloneFacts): Omit<CloneConfigs, 'omittedConfigs'>
   const configs: Record<string, string> = {};
   for (const { name, value, source } of facts.sourceConfigs ?? []) {
     if (value === undefined || excludedConfigPattern.test(name)) continue;
+    if (name === 'retention.ms' && facts.hasStoredDefault) continue;
     if (source === 'dynamic-topic' || needsOverride(name, value, facts.targetDefaults)) configs[name] = value;
   }
   const changedConfigs = facts.sourceConfigs === undefined ? inferOverrides(facts) : {};
@@ -85,8 +88,9 @@ function proposeConfigs(facts: CloneFacts): Omit<CloneConfigs, 'omittedConfigs'>
   if (configs['message.timestamp.type'] !== 'LogAppendTime') {
     // The source can still have expired messages, because Kafka deletes only whole segments.
     const retentionMs = toLimit(configs['retention.ms'] ?? facts.targetDefaults.retentionMs);
+    const mayExpire = facts.hasStoredDefault && mayHaveShorterRetention(facts);
     const isDeleting = effective.get('cleanup.policy') !== 'compact';
-    if (isDeleting && facts.oldestAgeMs > retentionMs) changedConfigs['retention.ms'] = '-1';
+    if (isDeleting && (mayExpire || facts.oldestAgeMs > retentionMs)) changedConfigs['retention.ms'] = '-1';
     for (const name of timestampLimits)
       if (facts.oldestAgeMs > toLimit(effective.get(name))) changedConfigs[name] = maxLong;
   }
@@ -94,15 +98,21 @@ function proposeConfigs(facts: CloneFacts): Omit<CloneConfigs, 'omittedConfigs'>
 }
 
 /** Returns the overrides that protect the messages of a source whose configs are unknown. */
-function inferOverrides({ targetDefaults, oldestAgeMs, largestBytes }: CloneFacts): Record<string, string> {
+function inferOverrides(facts: CloneFacts): Record<string, string> {
+  const { targetDefaults, largestBytes } = facts;
   const overrides: Record<string, string> = {};
   const neededBytes = messageSizeFactor * largestBytes;
   if (neededBytes > targetDefaults.maxMessageBytes) overrides['max.message.bytes'] = String(neededBytes);
   if (targetDefaults.requiresKey) overrides['cleanup.policy'] = 'delete';
-  // The default retention is known only for the default cleanup policy.
-  const isRetentionUnknown = targetDefaults.requiresKey || targetDefaults.retentionMs === undefined;
-  if (isRetentionUnknown && oldestAgeMs > 0) overrides['retention.ms'] = '-1';
+  if (mayHaveShorterRetention(facts)) overrides['retention.ms'] = '-1';
   return overrides;
+}
+
+/** Returns true if the target's unknown retention can be shorter than the age of a message. */
+function mayHaveShorterRetention({ targetDefaults, oldestAgeMs }: CloneFacts): boolean {
+  // The default retention is known only for the default cleanup policy.
+  const isUnknown = targetDefaults.requiresKey || targetDefaults.retentionMs === undefined;
+  return isUnknown && oldestAgeMs > 0;
 }
 
 /** Returns true if the target's default can lose messages that this default of the source retains. */

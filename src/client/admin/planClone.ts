@@ -85,7 +85,15 @@ export async function planClone(options: CloneOptions): Promise<ClonePlan> {
   const { brokers } = await target.service.metadata();
   const replicationFactor = Math.min(partitions[0]?.replicas.length ?? 1, brokers.length);
   const targetDefaults = await fetchTopicLimits(target.service, target.topic);
-  const facts = { sourceConfigs, targetDefaults, replicationFactor, oldestAgeMs, largestBytes };
+  const hasStoredDefault = await inheritsStoredDefault(source.service, sourceConfigs);
+  const facts = {
+    sourceConfigs,
+    hasStoredDefault,
+    targetDefaults,
+    replicationFactor,
+    oldestAgeMs,
+    largestBytes,
+  };
   const newTopic = { name: target.topic, partitions: partitions.length, replicationFactor };
   const { configs, changedConfigs, omittedConfigs } = await chooseCloneConfigs(facts, (overrides) =>
     target.service.createTopic({ ...newTopic, configs: overrides }, { validateOnly: true }),
@@ -115,6 +123,23 @@ async function fetchConfigs({ service, topic }: ClusterTopic): Promise<readonly 
   const error = errors.get(topic);
   if (error !== undefined) throw error;
   return values.get(topic) ?? [];
+}
+
+/**
+ * Returns true if a topic has the unlimited retention of a stored Eddy cluster. A broker reports the topic's
+ * source as `default` for a user's `log.retention.hours` too, so only its own configs show the difference.
+ */
+async function inheritsStoredDefault(
+  service: ClusterTopic['service'],
+  topicConfigs: readonly ConfigEntry[] = [],
+): Promise<boolean> {
+  const retention = topicConfigs.find(({ name }) => name === 'retention.ms');
+  if (retention?.value !== '-1' || !retention.isDefault) return false;
+  const brokerIds = (await service.metadata([])).brokers.slice(0, 1).map(({ id }) => id);
+  const names = ['log.retention.minutes', 'log.retention.hours'];
+  const described = await service.admin.describeBrokerConfigs(brokerIds, { names }).catch(() => undefined);
+  const [brokerConfigs = []] = described?.values.values() ?? [];
+  return brokerConfigs.length > 0 && brokerConfigs.every(({ isDefault }) => isDefault);
 }
 
 async function readSample(

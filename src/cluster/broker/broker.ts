@@ -129,7 +129,7 @@ export class Broker {
     this.autoTopics = new AutoTopicCreation(this);
     this.fetchSessions = new FetchSessionCache(this.purgatory, configs, options.random);
     this.shareGroups = new ShareGroups(this, peers);
-    this.groups = new GroupCoordinator(this, this.shareGroups.states, options.newUuid);
+    this.groups = new GroupCoordinator(this, this.shareGroups.states, options);
     this.transactions = new TransactionCoordinator(this, peers);
     this.transactionalWrites = new TransactionalWrites(this.image, peers);
     this.replicas = new ReplicaManager({

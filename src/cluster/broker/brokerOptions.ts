@@ -22,6 +22,7 @@ export interface BrokerOptions {
   readonly listeners?: readonly ListenerDescription[] | undefined;
   readonly configs: BrokerConfigs;
   readonly disk: Disk;
+  readonly restoredAtMs?: number | undefined;
   readonly peers: Peers;
   /** Shared by all nodes in the process. */
   readonly limit: ClusterLimit;

@@ -244,6 +244,7 @@ export class Cluster {
       listeners: this.#options.describeListeners?.(id),
       configs: this.#options.configs,
       disk: node.disk,
+      restoredAtMs: this.#options.restoredAtMs,
       peers: createPeers(node, {
         options: this.#options,
         timers: this.#timers,

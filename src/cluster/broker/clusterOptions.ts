@@ -35,6 +35,8 @@ export interface ClusterOptions {
   readonly memory?: LogMemory;
   /** The cluster ID from an earlier run. A new ID is generated if omitted. */
   readonly clusterId?: string;
+  /** The time at which the data was restored from a snapshot. Committed offsets age from this time. */
+  readonly restoredAtMs?: number | undefined;
   /**
    * Opens a node's disk each time the node starts. If omitted, each node has one in-memory disk for the life
    * of the cluster.

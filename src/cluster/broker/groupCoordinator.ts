@@ -4,6 +4,7 @@
  */
 
 import type { AutoTopicCreation } from './autoTopicCreation.ts';
+import type { BrokerOptions } from './brokerOptions.ts';
 import type { ClusterObserver } from './clusterObserver.ts';
 import { toAssignorName } from './config/brokerConfigs/groups.ts';
 import type { BrokerConfigs } from './config/configs.ts';
@@ -29,13 +30,17 @@ export interface GroupCoordinatorHost extends CoordinatorRuntimeHost {
 }
 
 export class GroupCoordinator extends CoordinatorRuntime<GroupCoordinatorShard> {
-  constructor(host: GroupCoordinatorHost, shareStates: ShareStateLifecycle, newUuid: () => string) {
+  constructor(
+    host: GroupCoordinatorHost,
+    shareStates: ShareStateLifecycle,
+    { newUuid, restoredAtMs }: Pick<BrokerOptions, 'newUuid' | 'restoredAtMs'>,
+  ) {
     super(host, {
       topic: offsetsTopicName,
       commitTimeoutMs: host.configs.number('offsets.commit.timeout.ms'),
       createShard: (_partition, append) =>
         new GroupCoordinatorShard({
-          configs: readGroupConfigs(host.configs, host.image),
+          configs: { ...readGroupConfigs(host.configs, host.image), restoredAtMs },
           timers: host.timers,
           hold: host.hold,
           topics: createTopicDirectory(host),

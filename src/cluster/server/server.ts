@@ -8,7 +8,6 @@ import { validateDelay, validateFault } from '../../formats/faults/faultValidati
 import { Cluster } from '../broker/cluster.ts';
 import { ClusterInspector } from '../broker/clusterInspector.ts';
 import type { ClusterObserver } from '../broker/clusterObserver.ts';
-import { BrokerConfigs } from '../broker/config/configs.ts';
 import { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
 import type { HoldMode } from '../diagnosis/events.ts';
 import { Alarm, idleIntervalMs } from './alarm.ts';
@@ -55,7 +54,7 @@ import { removeAbandonedFolders } from './storage/overflowFolder.ts';
 import { createOverflowWriter, type OverflowWriter } from './storage/overflowWriter.ts';
 import { Persistence } from './storage/persistence.ts';
 import { type ExportedCluster, exportRunningCluster } from './storage/snapshotFile.ts';
-import { toClusterOptions, toMonitorOptions } from './toClusterOptions.ts';
+import { toBrokerConfigs, toClusterOptions, toMonitorOptions } from './toClusterOptions.ts';
 
 export class KafkaServer {
   readonly monitor: ClusterMonitor;
@@ -95,7 +94,7 @@ export class KafkaServer {
     if (persistence === undefined)
       this.#overflowWriter = serverHost.disks?.writer ?? createOverflowWriter(serverHost);
     this.#listeners = new Map(listeners.map((listener) => [listener.nodeId, listener]));
-    const configs = new BrokerConfigs(serverHost.configs);
+    const configs = toBrokerConfigs(serverHost);
     this.#cluster = new Cluster({
       ...toClusterOptions(serverHost, listeners, persistence, this.#overflowWriter),
       describeListeners: (nodeId) => describeListeners(serverHost, this.#getListener(nodeId)),

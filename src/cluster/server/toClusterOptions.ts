@@ -2,8 +2,10 @@
 
 import { codecs } from '../../formats/compression/codecs.ts';
 import type { ClusterOptions } from '../broker/clusterOptions.ts';
+import { BrokerConfigs, storedClusterDefaults } from '../broker/config/configs.ts';
 import type { LimitOptions } from '../broker/limit/clusterLimit.ts';
 import { newClusterId } from './clusterId.ts';
+import type { ServerOptions } from './control.ts';
 import type { MonitorHost } from './monitor/monitorHost.ts';
 import type { NodeListener } from './network/listener.ts';
 import { loopbackHost } from './network/loopback.ts';
@@ -11,6 +13,13 @@ import { createSaslOptions } from './security/saslOptions.ts';
 import type { ServerHost } from './serverHost.ts';
 import type { OverflowWriter } from './storage/overflowWriter.ts';
 import type { Persistence } from './storage/persistence.ts';
+
+export function toBrokerConfigs({
+  configs = {},
+  storage,
+}: Pick<ServerOptions, 'configs' | 'storage'>): BrokerConfigs {
+  return new BrokerConfigs(configs, storage && storedClusterDefaults);
+}
 
 export function toClusterOptions(
   host: ServerHost,
@@ -30,6 +39,7 @@ export function toClusterOptions(
     ...(writer && { memory: writer.memory }),
     createTopicPolicy: (name) => host.createTopicPolicy?.(name),
     clusterId: disks?.clusterId ?? newClusterId(Math.random),
+    restoredAtMs: disks?.restoredAtMs,
     ...(disks && { memory: disks.memory, openDisk: (nodeId) => disks.disk(nodeId) }),
   };
 }

@@ -12,7 +12,7 @@ interface DeletionRule {
   readonly policy?: 'delete' | 'compact';
   /** The broker configs that supply the default, in order of precedence. */
   readonly brokerConfigs: readonly string[];
-  /** The value if no broker config is set. */
+  /** The value in a stored cluster if no broker config is set. A restart empties a temporary one anyway. */
   readonly fallback: string;
   canDelete(before: string, after: string): boolean;
 }
@@ -26,13 +26,7 @@ export const deletionRules: Readonly<Record<string, DeletionRule>> = {
     fallback: 'delete',
     canDelete: (before, after) => splitList(after).some((policy) => !splitList(before).includes(policy)),
   },
-  'retention.ms': limit(
-    'delete',
-    7 * dayMs,
-    'log.retention.ms',
-    'log.retention.minutes',
-    'log.retention.hours',
-  ),
+  'retention.ms': limit('delete', -1, 'log.retention.ms', 'log.retention.minutes', 'log.retention.hours'),
   'retention.bytes': limit('delete', -1, 'log.retention.bytes'),
   'delete.retention.ms': limit('compact', dayMs, 'log.cleaner.delete.retention.ms'),
   'min.compaction.lag.ms': limit('compact', 0, 'log.cleaner.min.compaction.lag.ms'),

@@ -35,7 +35,7 @@ export async function guardStoredCluster(
   const directory = options.storage?.directory;
   if (directory === undefined) return { options, recordStart: async () => {} };
   const { configs: after = {}, topics = {} } = file;
-  const previous = (await readAppliedFile(directory))?.content ?? file;
+  const previous = await readPreviousFile(directory, file);
   const { configs: before = {} } = previous;
   const newTopics = Object.keys(topics).filter((topic) => !Object.hasOwn(previous.topics ?? {}, topic));
   if (newTopics.length > 0) log(`new topics in the cluster file: ${newTopics.join(', ')}`);
@@ -57,6 +57,14 @@ export async function guardStoredCluster(
     },
     recordStart: () => writeAppliedFile(directory, { content }),
   };
+}
+
+/** Messages without an applied file are from a start without a cluster file, which had the default configs. */
+async function readPreviousFile(directory: string, file: ClusterFile): Promise<ClusterFile> {
+  const applied = await readAppliedFile(directory);
+  if (applied !== undefined) return applied.content;
+  const hasMessages = Boolean((await findNonEmptyTopics(directory))?.size);
+  return hasMessages ? { ...file, configs: {} } : file;
 }
 
 async function isKnownToBeEmpty(directory: string): Promise<boolean> {

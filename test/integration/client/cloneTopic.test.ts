@@ -16,14 +16,22 @@ import { startCluster } from '../../../src/cluster/server/startCluster.ts';
 import type { MessageToSend, StoredRecord } from '../../../src/formats/messages/message.ts';
 import { errorCodes } from '../../../src/formats/protocol/errors.ts';
 import { confluentFrame } from '../../../src/formats/schema/wire.ts';
-import { eventually, unique } from '../../conformance/support.ts';
+import { describeTopics } from '../../../src/services/project/describeAsClusterFile.ts';
+import { cleanUp, eventually, unique } from '../../conformance/support.ts';
+import { temporaryDirectory } from '../../unit/cluster/server/storage/temporaryDirectory.ts';
 
 const dayMs = 86_400_000;
 const value = Buffer.from('value');
 
-async function start(ports: readonly number[], configs: Readonly<Record<string, string>>) {
+async function start(
+  ports: readonly number[],
+  configs: Readonly<Record<string, string>>,
+  directory?: string,
+) {
   const defaults = { autoCreateTopics: false, defaultPartitions: 1, defaultReplicationFactor: 1 };
-  const limits = { memoryLimitMebibytes: 112, diskLimitMebibytes: 0 };
+  const space =
+    directory === undefined ? { diskLimitMebibytes: 0 } : ({ storage: { directory, flush: 'os' } } as const);
+  const limits = { memoryLimitMebibytes: 112, ...space };
   const server = await startCluster(
     { ...defaults, ...limits, ports, configs, topics: [], schemaRegistryPort: 0 },
     { onFailure: (error) => assert.ifError(error), log: () => {}, memoryChanged: () => {} },
@@ -228,6 +236,46 @@ describe('cloneTopic', () => {
     const { confirmation, text } = await clone();
     assert.match(confirmation, /retention\.ms=-1/);
     assert.equal(text, 'Messages copied to copy: 2.');
+  });
+
+  describe('from a stored cluster', () => {
+    const clean = cleanUp();
+    const directory = temporaryDirectory();
+
+    async function startStored(configs: Readonly<Record<string, string>>, ageMs: number) {
+      const { server, service } = await start([0], configs, directory());
+      clean.defer(() => server.close());
+      clean.defer(() => service.close());
+      await service.createTopic({ name: topic, partitions: 1, replicationFactor: 1 });
+      await service.produce([{ topic, value, timestamp: Date.now() - ageMs }]);
+      options = { ...options, source: { ...options.source, service } };
+      return service;
+    }
+
+    it('passes its unlimited default neither to the copy nor to a cluster file', async () => {
+      const service = await startStored({}, dayMs);
+      assert.deepEqual((await planClone(options)).newTopic.configs, {});
+      const { content } = await describeTopics(service, () => {});
+      assert.deepEqual(content, { brokers: 1, topics: { [topic]: { partitions: 1, replicationFactor: 1 } } });
+    });
+
+    it('removes the limit if the target would delete a message', async () => {
+      await startStored({}, 8 * dayMs);
+      assert.deepEqual((await planClone(options)).changedConfigs, { 'retention.ms': '-1' });
+    });
+
+    it("removes the limit if the target's retention is unknown", async () => {
+      await startStored({}, dayMs);
+      mock.method(target.service.admin, 'describeBrokerConfigs', () => Promise.reject(new Error('denied')));
+      assert.deepEqual((await planClone(options)).changedConfigs, { 'retention.ms': '-1' });
+    });
+
+    for (const name of ['log.retention.hours', 'log.retention.minutes', 'log.retention.ms']) {
+      it(`copies an unlimited ${name} that the user has set`, async () => {
+        await startStored({ [name]: '-1' }, dayMs);
+        assert.deepEqual((await planClone(options)).newTopic.configs, { 'retention.ms': '-1' });
+      });
+    }
   });
 
   it('omits and lists the configs that the target rejects, and keeps the others', async () => {

@@ -1,7 +1,7 @@
 /**
  * Resolves effective broker and topic configs (KIP-226). In order of precedence, the sources are the topic's
  * overrides, the dynamic configs of this broker, the dynamic cluster defaults, the static broker configs, and
- * Kafka's defaults. Values are read from the metadata image on demand, so a change needs no notification.
+ * the defaults. Values are read from the metadata image on demand, so a change needs no notification.
  * Only logs are given their new values.
  */
 import { brokerResource, type MetadataImage } from '../controller/metadataImage.ts';
@@ -51,6 +51,15 @@ export function dynamicConfigs(image: MetadataImage, nodeId: number): DynamicCon
   };
 }
 
+/**
+ * The defaults of a stored cluster that differ from Kafka's. Such a cluster can be stopped for weeks, and its
+ * next start must not delete its data. Kafka has no unlimited retention for offsets, so that is the maximum.
+ */
+export const storedClusterDefaults: ReadonlyMap<string, string> = new Map([
+  ['log.retention.hours', '-1'],
+  ['offsets.retention.minutes', String(2 ** 31 - 1)],
+]);
+
 const noValues: ReadonlyMap<string, string> = new Map();
 const noDynamicConfigs: DynamicConfigs = { broker: noValues, allBrokers: noValues };
 
@@ -95,15 +104,17 @@ const synonyms: ReadonlyMap<string, ReadonlyMap<string, number>> = new Map([
 
 export class BrokerConfigs {
   readonly #static: ReadonlyMap<string, string>;
+  readonly #defaults: ReadonlyMap<string, string>;
   readonly #dynamic: DynamicConfigs;
   /** The parsed values of configs that cannot change. Every fetch reads several of them. */
   readonly #staticNumbers = new Map<string, number>();
 
   /**
    * @param values the broker's `server.properties`
+   * @param defaults replace the defaults of Kafka, so every synonym that is set takes precedence
    * @throws RangeError for an unknown name or an invalid value
    */
-  constructor(values: Readonly<Record<string, string>>, dynamic = noDynamicConfigs) {
+  constructor(values: Readonly<Record<string, string>>, defaults = noValues, dynamic = noDynamicConfigs) {
     for (const [name, value] of Object.entries(values)) {
       const definition = brokerConfigs.get(name);
       if (definition === undefined) throw new RangeError(`Unknown broker config ${name}`);
@@ -111,6 +122,7 @@ export class BrokerConfigs {
       if (reason !== undefined) throw new RangeError(reason);
     }
     this.#static = new Map(Object.entries(values));
+    this.#defaults = defaults;
     this.#dynamic = dynamic;
   }
 
@@ -122,7 +134,11 @@ export class BrokerConfigs {
     dynamic: DynamicConfigs,
     nodeConfigs: Readonly<Record<string, string>> = {},
   ): BrokerConfigs {
-    return new BrokerConfigs({ ...Object.fromEntries(this.#static), ...nodeConfigs }, dynamic);
+    return new BrokerConfigs(
+      { ...Object.fromEntries(this.#static), ...nodeConfigs },
+      this.#defaults,
+      dynamic,
+    );
   }
 
   /** Yields all values of a broker config and its synonyms in order of precedence. */
@@ -133,7 +149,7 @@ export class BrokerConfigs {
     yield* valuesIn(allBrokers, names, configSource.dynamicDefaultBroker);
     yield* valuesIn(this.#static, names, configSource.staticBroker);
     for (const synonymName of names) {
-      const value = brokerConfigs.get(synonymName)?.default ?? undefined;
+      const value = this.#getDefault(synonymName);
       if (value !== undefined) yield { name: synonymName, value, source: configSource.default };
     }
   }
@@ -142,8 +158,8 @@ export class BrokerConfigs {
     const definition = brokerConfigs.get(name);
     if (definition === undefined) throw new RangeError(`Unknown broker config ${name}`);
     const staticValue =
-      definition.dynamic !== undefined ? undefined : (this.#static.get(name) ?? definition.default);
-    if (typeof staticValue === 'string') return staticValue;
+      definition.dynamic !== undefined ? undefined : (this.#static.get(name) ?? this.#getDefault(name));
+    if (staticValue !== undefined) return staticValue;
     // This is a hot path, so take only the first value from the generator.
     const [first] = this.synonymsOf(name);
     if (first === undefined) throw new RangeError(`No value is set for ${name}`);
@@ -168,7 +184,7 @@ export class BrokerConfigs {
   }
 
   /**
-   * Returns the normalized value of a topic config: its override, or else the broker's value, or else Kafka's
+   * Returns the normalized value of a topic config: its override, or else the broker's value, or else the
    * default.
    */
   topicString(overrides: ReadonlyMap<string, string>, name: string): string {
@@ -190,6 +206,10 @@ export class BrokerConfigs {
 
   topicBoolean(overrides: ReadonlyMap<string, string>, name: string): boolean {
     return this.topicString(overrides, name) === 'true';
+  }
+
+  #getDefault(name: string): string | undefined {
+    return this.#defaults.get(name) ?? brokerConfigs.get(name)?.default ?? undefined;
   }
 }
 

@@ -35,6 +35,8 @@ export interface GroupConfigs {
   readonly offsetsRetentionMs: number;
   /** `offsets.retention.check.interval.ms`. */
   readonly offsetsRetentionCheckIntervalMs: number;
+  /** The time of the last restore of a snapshot, before which no offset's retention period starts. */
+  readonly restoredAtMs?: number | undefined;
 }
 
 /** Kafka 4.4's defaults. */

@@ -103,7 +103,7 @@ function commitRemovals(
  * Returns true if the retention period of an offset has passed (KIP-211). For a classic group, the period
  * normally starts when the group becomes empty. It starts at the time of the commit if the group never had
  * members, or if it is stable and no longer subscribes to the topic. For other group types, it always starts
- * at the time of the commit.
+ * at the time of the commit. The restore of a snapshot starts it again.
  */
 function isExpired(shard: ShardState, group: AnyGroup, topic: string, partition: number): boolean {
   const committed = shard.offsets.get(group.groupId, topic, partition);
@@ -112,8 +112,11 @@ function isExpired(shard: ShardState, group: AnyGroup, topic: string, partition:
   if (group.isSubscribedTo(topic)) return false;
   const startMs = retentionStartMs(group, committed);
   if (startMs === undefined) return false;
-  if (committed.expireTimestamp !== -1) return shard.timers.now >= committed.expireTimestamp;
-  return shard.timers.now - startMs >= shard.configs.offsetsRetentionMs;
+  const { offsetsRetentionMs, restoredAtMs = 0 } = shard.configs;
+  const ageSince = (timeMs: number): number => shard.timers.now - Math.max(timeMs, restoredAtMs);
+  const { commitTimestamp, expireTimestamp } = committed;
+  if (expireTimestamp !== -1) return ageSince(commitTimestamp) >= expireTimestamp - commitTimestamp;
+  return ageSince(startMs) >= offsetsRetentionMs;
 }
 
 function retentionStartMs(group: AnyGroup, { commitTimestamp }: CommittedOffset): number | undefined {

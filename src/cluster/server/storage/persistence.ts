@@ -15,7 +15,7 @@ import { DirectoryLock } from './directoryLock.ts';
 import { DirectoryRecovery, type RecoveredDirectory } from './directoryRecovery.ts';
 import { requireDiskSpace } from './diskSpace.ts';
 import { FileStorage } from './fileStorage.ts';
-import { completeRestore, hasCommittedRestore } from './stagedRestore.ts';
+import { completeRestore, hasCommittedRestore, readRestoreTime } from './stagedRestore.ts';
 import { StorageError } from './storageError.ts';
 
 /** Clients are paused while more than this many bytes are waiting to be written. */
@@ -31,6 +31,7 @@ export interface PersistenceListener {
 
 export class Persistence {
   readonly clusterId: string;
+  readonly restoredAtMs: number | undefined;
   /** Tracks the memory of the logs on all disks. */
   readonly memory: LogMemory;
   readonly #directory: string;
@@ -68,15 +69,21 @@ export class Persistence {
       await completeRestore(directory);
       const recovered = await new DirectoryRecovery(options, nodeIds, log, cacheBytes).run();
       requireDiskSpace(directory, recovered.queue.pendingBytes);
-      return new Persistence(options, lock, recovered);
+      return new Persistence(options, lock, recovered, await readRestoreTime(directory));
     } catch (error) {
       await lock?.release();
       throw StorageError.from(directory, error);
     }
   }
 
-  private constructor({ directory, flush }: StorageOptions, lock: DirectoryLock, opened: RecoveredDirectory) {
+  private constructor(
+    { directory, flush }: StorageOptions,
+    lock: DirectoryLock,
+    opened: RecoveredDirectory,
+    restoredAtMs: number | undefined,
+  ) {
     this.clusterId = opened.clusterId;
+    this.restoredAtMs = restoredAtMs;
     this.memory = opened.cache.memory;
     this.#directory = directory;
     this.#lock = lock;

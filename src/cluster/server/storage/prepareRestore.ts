@@ -2,10 +2,10 @@
  * Does every step of a snapshot's restore that can be rejected, while the cluster is still running. The
  * caller then closes the cluster and starts the next one.
  */
-import { BrokerConfigs } from '../../broker/config/configs.ts';
 import type { RestoreRequest, ServerOptions } from '../control.ts';
 import type { KafkaServer } from '../server.ts';
 import { toLimitBytes } from '../startCluster.ts';
+import { toBrokerConfigs } from '../toClusterOptions.ts';
 import { findExpiringTopics, withUnlimitedRetention } from './expiringTopics.ts';
 import { loadSnapshot } from './loadSnapshot.ts';
 import type { InitialDisks } from './recoverSnapshot.ts';
@@ -49,7 +49,7 @@ export async function prepareRestore(
     return { options, disks: undefined };
   };
   return await streamSnapshot(path, target, async (contents, metadata) => {
-    const expiringTopics = findExpiringTopics(contents, metadata, new BrokerConfigs(options.configs ?? {}));
+    const expiringTopics = findExpiringTopics(contents, metadata, toBrokerConfigs(options));
     if (expiringTopics.length === 0) return await load(contents);
     if (expiringMessages === 'report') return { expiringTopics };
     if (expiringMessages === 'keep')

@@ -16,6 +16,7 @@ import type { SnapshotFileContents } from './snapshotFormat.ts';
 /** The recovered disks from which a cluster starts. */
 export interface InitialDisks {
   readonly clusterId: string;
+  readonly restoredAtMs: number;
   /** Tracks the memory of the logs on all disks. */
   readonly memory: LogMemory;
   /** Set if the logs of a temporary cluster may use files. */
@@ -68,7 +69,7 @@ export function* recoverSnapshotInSteps(
     if (recovered === undefined) throw new RangeError(`There is no broker ${nodeId}.`);
     return recovered;
   };
-  return { clusterId, memory, writer, disk };
+  return { clusterId, restoredAtMs: Date.now(), memory, writer, disk };
 }
 
 /**

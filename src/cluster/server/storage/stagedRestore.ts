@@ -6,9 +6,10 @@
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { errorCode } from '../../../base/errors.ts';
 import { flushDirectory, flushTree } from '../../../base/files/flush.ts';
 import { makeDirectory } from '../../../base/files/makeDirectory.ts';
-import { readdir, rename, rm, utimes, writeFile } from '../../../base/files/retryingFs.ts';
+import { readdir, readFile, rename, rm, utimes, writeFile } from '../../../base/files/retryingFs.ts';
 import { randomUuid } from '../../broker/randomUuid.ts';
 import {
   metaPropertiesName,
@@ -25,6 +26,8 @@ import { StorageError } from './storageError.ts';
 
 const incompleteName = '.eddy-restore.tmp';
 const committedName = '.eddy-restore';
+/** Contains the time of the last restore, which must outlast a restart. */
+const restoreTimeName = '.restored';
 const recursively = { recursive: true, force: true };
 
 /**
@@ -56,6 +59,7 @@ export async function stageRestore(
         await utimes(path, new Date(file.modified), new Date(file.modified));
       }
     }
+    await writeFile(join(incomplete, restoreTimeName), String(Date.now()));
     await flushTree(incomplete, canSkipFlush);
     await rename(incomplete, join(directory, committedName));
   } catch (error) {
@@ -67,6 +71,16 @@ export async function stageRestore(
 /** If a broker stops and its topic is recreated, only the topic ID shows that its log is outdated. */
 function canSkipFlush(path: string): boolean {
   return isRebuildable(path) && basename(path) !== partitionMetadataName;
+}
+
+/** Returns undefined if the data is not from a snapshot, or if the file is damaged. */
+export async function readRestoreTime(directory: string): Promise<number | undefined> {
+  try {
+    return Number(await readFile(join(directory, restoreTimeName), 'utf8')) || undefined;
+  } catch (error) {
+    if (errorCode(error) === 'ENOENT') return undefined;
+    throw error;
+  }
 }
 
 export function hasCommittedRestore(directory: string): boolean {

@@ -22,7 +22,7 @@ describe('describeLimits', () => {
     const full = { cause: { type: 'freeSpace' }, largestTopic, isTemporary: false } as const;
     assert.deepEqual(await describeStatus({ lowFreeBytes, full }), [
       'The cluster is full, and rejects writes. The disk is almost full. The largest topic is load. ' +
-        'Run "eddy topic purge". Or run "eddy topic delete". Or set its retention.bytes. Use "eddy topic alter". Or free disk space.',
+        'Run "eddy topic purge". Or run "eddy topic delete". Or set its retention.bytes per partition. Use "eddy topic alter". Or free disk space.',
     ]);
   });
 });

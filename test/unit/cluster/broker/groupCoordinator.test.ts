@@ -62,7 +62,7 @@ class CoordinatorNode {
       messageReset: new MessageReset(),
       autoTopics: { createWithSettings: () => new Map() },
     };
-    this.groups = new GroupCoordinator(host, noShareStates, () => 'uuid');
+    this.groups = new GroupCoordinator(host, noShareStates, { newUuid: () => 'uuid' });
   }
 
   /** Appends an offset commit, as if an earlier coordinator had written it. */

@@ -1,6 +1,6 @@
 /** Tests which config changes count as able to delete messages. */
 import assert from 'node:assert/strict';
-import { BrokerConfigs } from '../../../../src/cluster/broker/config/configs.ts';
+import { BrokerConfigs, storedClusterDefaults } from '../../../../src/cluster/broker/config/configs.ts';
 import { topicConfigs } from '../../../../src/cluster/broker/config/topicConfigDefinitions.ts';
 import {
   canTopicConfigsDelete,
@@ -9,8 +9,8 @@ import {
 } from '../../../../src/services/admin/deletingConfigs.ts';
 
 describe('the configs that can delete messages', () => {
-  it("have the brokers' names and defaults", () => {
-    const configs = new BrokerConfigs({});
+  it("have the names and defaults of a stored cluster's brokers", () => {
+    const configs = new BrokerConfigs({}, storedClusterDefaults);
     for (const [name, { fallback, brokerConfigs }] of Object.entries(deletionRules)) {
       const hasDefault = topicConfigs.get(name)?.default !== null;
       assert.equal(fallback, hasDefault ? configs.topicString(new Map(), name) : '-1', name);
@@ -48,7 +48,8 @@ describe('the configs that can delete messages', () => {
   it('include broker defaults in any unit, and their removal', () => {
     const hours = 'log.retention.hours';
     assert.deepEqual(findDeletingBrokerConfigs({}, { [hours]: 1 }), [hours]);
-    assert.deepEqual(findDeletingBrokerConfigs({ [hours]: -1 }, {}), [hours]);
+    assert.deepEqual(findDeletingBrokerConfigs({}, { [hours]: 168 }), [hours]);
+    assert.deepEqual(findDeletingBrokerConfigs({ [hours]: -1 }, {}), []);
     assert.deepEqual(findDeletingBrokerConfigs({ [hours]: 1 }, {}), []);
     assert.deepEqual(findDeletingBrokerConfigs({ [hours]: 1 }, { 'log.retention.minutes': 60 }), []);
     assert.deepEqual(findDeletingBrokerConfigs({ [hours]: 1 }, { [hours]: 1, 'log.retention.ms': 6 }), [

@@ -81,6 +81,11 @@ describe('a snapshot with old messages', () => {
     assert.deepEqual((await restore('report')).expiringTopics, ['short', 'short.compacted']);
   });
 
+  it('reports only the topics with their own retention to a stored cluster', async () => {
+    await start({ storage: { directory: join(directory(), 'data'), flush: 'os' } });
+    assert.deepEqual((await restore('report')).expiringTopics, ['short', 'short.compacted']);
+  });
+
   it('logs the topics if their messages may expire', async () => {
     const client = await start();
     await restore('expire');

@@ -149,6 +149,20 @@ describe('offset retention', () => {
     assert.equal(harness.offset(0), 1);
   });
 
+  it("counts the broker's and the request's retention time from the restore of a snapshot", () => {
+    const restoredAtMs = new ShardHarness().timers.now + 60 * minuteMs;
+    const harness = new ShardHarness({ configs: { offsetsRetentionMs: 20 * minuteMs, restoredAtMs } });
+    harness.commitOffsets({ 0: 1 }, { retentionTimeMs: 40 * minuteMs }, 4);
+    harness.commitOffsets({ 1: 1 });
+    const offsetsAfter = (minutes: number): readonly (number | undefined)[] => {
+      harness.advance(minutes * minuteMs);
+      return [harness.offset(0), harness.offset(1)];
+    };
+    assert.deepEqual(offsetsAfter(75), [1, 1]);
+    assert.deepEqual(offsetsAfter(20), [1, -1]);
+    assert.deepEqual(offsetsAfter(20), [-1, -1]);
+  });
+
   it('uses the retention time of the request in versions 2 to 4', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 1 }, { retentionTimeMs: 30 * minuteMs }, 4);
