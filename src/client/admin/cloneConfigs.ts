@@ -8,7 +8,7 @@ type Overrides = Readonly<Record<string, string>>;
 interface CloneFacts {
   /** Undefined without the DescribeConfigs permission. */
   readonly sourceConfigs: readonly ConfigEntry[] | undefined;
-  /** True if the source's retention is unlimited only because that is the default of a stored Eddy cluster. */
+  /** True if the source has the unlimited default retention of a stored Eddy cluster. */
   readonly hasStoredDefault: boolean;
   /** The limits of a new topic in the target cluster. */
   readonly targetDefaults: TopicLimits;

@@ -59,7 +59,7 @@ export async function guardStoredCluster(
   };
 }
 
-/** Messages without an applied file are from a start without a cluster file, which had the default configs. */
+/** Messages without an applied file are from a start without a cluster file. */
 async function readPreviousFile(directory: string, file: ClusterFile): Promise<ClusterFile> {
   const applied = await readAppliedFile(directory);
   if (applied !== undefined) return applied.content;

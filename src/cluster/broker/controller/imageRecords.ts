@@ -56,7 +56,7 @@ function brokerRecord(broker: BrokerRegistration): MetadataRecord {
   };
 }
 
-function partitionRecord(
+export function partitionRecord(
   topic: TopicImage,
   partitionId: number,
   partition: PartitionRegistration,

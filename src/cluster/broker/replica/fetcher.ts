@@ -48,6 +48,14 @@ interface FollowedPartition {
   lastListedFetchId: number;
   /** True if the leader has returned an error for the partition since it was added. */
   hasFailed: boolean;
+  /** The end of the log after its last truncation since the partition was added. */
+  truncatedTo?: LogEnd;
+}
+
+interface LogEnd {
+  readonly offset: number;
+  /** -1 if the log has no epoch. */
+  readonly epoch: number;
 }
 
 interface TopicItems<Item> {
@@ -219,14 +227,14 @@ export class ReplicaFetcher {
         const isStale = followed.lastListedFetchId > fetchId || this.#changed.has(followed);
         if (isStale) continue;
         this.#changed.add(followed);
-        if (!this.#applyPartition(followed.partition, fetched)) this.#delayPartition(followed);
+        if (!this.#applyPartition(followed, fetched)) this.#delayPartition(followed);
       }
     }
   }
 
   /**
-   * Pauses fetching for a partition after an error. An immediate retry would fail again and cause a busy
-   * loop.
+   * Pauses fetching for a partition after an error or a fetch without progress. An immediate retry would get
+   * the same response, and cause a busy loop.
    */
   #delayPartition(followed: FollowedPartition): void {
     const { timers } = this.#host;
@@ -247,7 +255,9 @@ export class ReplicaFetcher {
     this.restart();
   }
 
-  #applyPartition(partition: Partition, fetched: PartitionResponse): boolean {
+  /** Returns false if the next fetch of the partition must wait. */
+  #applyPartition(followed: FollowedPartition, fetched: PartitionResponse): boolean {
+    const { partition } = followed;
     if (partition.role !== 'follower' || partition.leader !== this.leader) return true;
     if (fetched.errorCode === errorCodes.OFFSET_OUT_OF_RANGE) {
       this.#resolveOutOfRange(partition, fetched.logStartOffset ?? -1);
@@ -255,9 +265,7 @@ export class ReplicaFetcher {
     }
     if (fetched.errorCode !== errorCodes.NONE) return false;
     const { epoch = -1, endOffset = -1 } = fetched.divergingEpoch ?? {};
-    if (endOffset !== -1) {
-      return this.#truncate(partition, epoch, endOffset);
-    }
+    if (endOffset !== -1) return this.#truncate(followed, epoch, endOffset);
     const batches = toBuffers(fetched.records);
     const [first] = batches;
     if (first !== undefined && !canAppend(partition, first)) {
@@ -265,8 +273,7 @@ export class ReplicaFetcher {
       // the leader's log starts at or after the local log end, the leader has none of the local records, so
       // discard them.
       const leaderLogStart = fetched.logStartOffset ?? -1;
-      if (leaderLogStart < partition.log.logEndOffset) return true;
-      partition.truncateFullyAndStartAt(leaderLogStart);
+      if (leaderLogStart >= partition.log.logEndOffset) partition.truncateFullyAndStartAt(leaderLogStart);
       return false;
     }
     if (partition.log.overflow?.lacksRoomFor(batches)) return false;
@@ -276,18 +283,21 @@ export class ReplicaFetcher {
 
   /**
    * Truncates the local log to the point where it diverges from the leader's log (KIP-101, 279, 595). Returns
-   * true if the log changed.
+   * false if the log has not changed, or has only lost what it fetched since its last truncation.
    */
-  #truncate(partition: Partition, leaderEpoch: number, leaderEndOffset: number): boolean {
-    const before = { end: partition.log.logEndOffset, epoch: partition.log.epochs.latestEpoch };
+  #truncate(followed: FollowedPartition, leaderEpoch: number, leaderEndOffset: number): boolean {
+    const { partition } = followed;
+    const before = getLogEnd(partition);
     const localEnd = partition.log.epochs.endOffsetFor(leaderEpoch, partition.log.logEndOffset);
     // If the local log has no such epoch, fall back to the leader's end offset.
     const commonEndOffset =
       localEnd.epoch === leaderEpoch ? Math.min(leaderEndOffset, localEnd.endOffset) : localEnd.endOffset;
     const targetOffset = localEnd.epoch === -1 ? leaderEndOffset : commonEndOffset;
     partition.truncateTo(Math.min(targetOffset, partition.log.logEndOffset));
-    // If the log did not change, the caller backs off, because an immediate retry would be a busy loop.
-    return partition.log.logEndOffset < before.end || partition.log.epochs.latestEpoch !== before.epoch;
+    const after = getLogEnd(partition);
+    const hasProgress = isEarlier(after, before) && isEarlier(after, followed.truncatedTo ?? before);
+    followed.truncatedTo = after;
+    return hasProgress;
   }
 
   /**
@@ -302,6 +312,14 @@ export class ReplicaFetcher {
       partition.truncateFullyAndStartAt(leaderLogStart);
     }
   }
+}
+
+function getLogEnd({ log }: Partition): LogEnd {
+  return { offset: log.logEndOffset, epoch: log.epochs.latestEpoch ?? -1 };
+}
+
+function isEarlier(end: LogEnd, other: LogEnd): boolean {
+  return end.offset < other.offset || (end.offset === other.offset && end.epoch < other.epoch);
 }
 
 function toPartitionRequest(partition: Partition, partitionMaxBytes: number): FetchPartitionRequest {

@@ -5,6 +5,7 @@
  */
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import { Disk } from '../disk.ts';
+import { catchUpMetadata } from './catchUpMetadata.ts';
 import { formatMessagesWere } from './logRepair.ts';
 import { type RecoveredMetadata, recoverSnapshots, syncMetadataLogs } from './metadataRecovery.ts';
 import { directoryName, formatDirectory, metadataDirectory } from './nodeDirectory.ts';
@@ -41,6 +42,8 @@ export function* recoverDisksInSteps(
         'movedAside',
       );
   recoverLostTopics(recoveries, disks, metadata);
+  // A broker that starts alone receives the missing metadata from the quorum.
+  if (recoveries.length === recoveries[0]?.voters.length) catchUpMetadata([...disks.values()], image);
   skipLostOffsets(nodes, disks, image, (nodeId, name, count) =>
     reports.get(nodeId)?.(`${name}: the last ${formatMessagesWere(count)} lost on all brokers`, 'lost'),
   );

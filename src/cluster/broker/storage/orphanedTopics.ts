@@ -41,14 +41,6 @@ export function restoreOrphanedTopics(
     if (!image.featureLevels.has(name))
       image.replay({ type: 'FeatureLevel', value: { name, featureLevel } }, offset);
   for (const topic of orphans) registerTopic(topic, image, offset);
-  const producerIds = [...disks.values()].flatMap((disk) =>
-    [...disk.logs()].flatMap((log) => log.producers.activeProducers().map(({ producerId }) => producerId)),
-  );
-  // Do not reuse producer IDs that appear in the logs. The first records of a new producer with such an ID
-  // would be dropped as duplicates.
-  const nextProducerId = producerIds.reduce((next, id) => Math.max(next, id + 1), image.nextProducerId);
-  const ids = { brokerId: -1, brokerEpoch: -1, nextProducerId };
-  image.replay({ type: 'ProducerIds', value: ids }, offset);
   installImage([...disks.values()], image, offset);
   return orphans.map(({ name }) => name);
 }

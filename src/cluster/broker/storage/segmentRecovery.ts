@@ -109,6 +109,7 @@ export class SegmentRecovery {
     for (const [base, last] of this.#indexedRanges)
       if (last >= end && !this.#baseOffsets.includes(base))
         this.formerEndOffset = Math.max(this.formerEndOffset, last + 1);
+    this.#removeFinalGap(end);
     const [first, second] = this.segments;
     if (first?.sizeBytes === 0) {
       if (second !== undefined) first.nextOffset = second.baseOffset;
@@ -116,6 +117,19 @@ export class SegmentRecovery {
     }
     this.#derivedFiles.removeOutdatedSummaries(this.segments);
     this.#removeObsoleteData();
+  }
+
+  /**
+   * A power failure can leave the name of a new segment without the records before it. No follower or
+   * consumer could reach the end of such a log, so it ends at its last batch instead. `skipLostOffsets`
+   * covers the gap with a marker, unless another replica has the records.
+   */
+  #removeFinalGap(end: number): void {
+    const { emptySegment } = this;
+    if (this.segments.length === 0 || emptySegment === undefined || emptySegment <= end) return;
+    this.formerEndOffset = Math.max(this.formerEndOffset, emptySegment);
+    this.#obsoleteBaseOffsets.push(emptySegment);
+    this.emptySegment = undefined;
   }
 
   #removeObsoleteData(): void {

@@ -113,6 +113,26 @@ describe('a follower whose log has diverged from the leader', () => {
     assert.equal(follower.fetches.length, 2);
   });
 
+  it('backs off if the leader rejects the records that it has just sent', () => {
+    const follower = new TestFollower({ 3: ['a', 'b'] });
+    const divergingEpoch = { epoch: 3, endOffset: 1 };
+    respond(follower.latestFetch, { divergingEpoch });
+    respond(follower.latestFetch, { records: leaderBatches(['c'], 4, 1) });
+    assert.equal(follower.fetches.length, 3);
+    respond(follower.latestFetch, { divergingEpoch });
+    assert.deepEqual([follower.values, follower.fetches.length], [['a'], 3]);
+    follower.timers.advanceTo(200);
+    assert.equal(follower.fetches.length, 4);
+  });
+
+  it('backs off if it can neither append a fetched batch nor discard its log', () => {
+    const follower = new TestFollower({ 3: ['a', 'b'] });
+    respond(follower.latestFetch, { records: singleLeaderBatch(['x', 'y', 'z'], 3, 1), logStartOffset: 0 });
+    assert.deepEqual([follower.values, follower.fetches.length], [['a', 'b'], 1]);
+    follower.timers.advanceTo(200);
+    assert.equal(follower.fetches.length, 2);
+  });
+
   it('restarts at the log start offset of the leader if that is beyond its log end offset', () => {
     const follower = new TestFollower({ 3: ['a', 'b'] });
     const errorCode = errorCodes.OFFSET_OUT_OF_RANGE;

@@ -103,8 +103,8 @@ describe('recovery of a compacted log', () => {
     }
   });
 
-  it('preserves the log end offset after truncation into a compaction gap', () => {
-    const { log, reopen } = createStoredLog();
+  it('ends at its last batch after truncation into a compaction gap, and returns the former end offset', () => {
+    const { log, files, reopen } = createStoredLog();
     appendKeyed(log, ...['k:1', 'j:2', 'k:', 'i:4', 'h:5'].map((pairs) => keyedBatch(pairs)));
     clean(log);
     appendKeyed(log, keyedBatch('g:6'));
@@ -112,7 +112,8 @@ describe('recovery of a compacted log', () => {
     assert.deepEqual(readKeyedRecords(log), ['1 j:2', '3 i:4', '4 h:5', '5 g:6']);
     log.truncateTo(3);
     assert.deepEqual(offsetRange(log), { start: 0, end: 3 });
-    assert.deepEqual(offsetRange(reopen()), offsetRange(log));
+    const recovered = recoverLog('t-0', files(), new RecordedStorage().withPrefix(''), { isCompacted: true });
+    assert.deepEqual([recovered.logEndOffset, recovered.formerEndOffset], [2, 3]);
     appendKeyed(log, keyedBatch('k:7'));
     assert.deepEqual(readKeyedRecords(reopen()), ['1 j:2', '3 k:7']);
     assert.deepEqual(offsetRange(reopen()), offsetRange(log));
