@@ -182,6 +182,7 @@ export class McpClusters {
       isOwn: owner !== 'user',
       getCluster: () => ({ service, registry }),
       describeApply: () => describeApply(owner, profile),
+      registryAdvice: describeNoRegistry(owner),
     });
     const service: ClusterClient = new ClusterClient({
       profile: { ...profile, ...(readOnly && { readOnly, readOnlyReason: reason }), projectGuard },
@@ -210,4 +211,10 @@ export function describeApply(
   const command =
     owner === 'editor' ? 'Apply Cluster File' : `eddy apply --bootstrap-servers ${bootstrapServers[0]}`;
   return `The user runs this cluster. Ask the user to run "${command}".`;
+}
+
+/** An agent cannot restart the cluster of this server. */
+export function describeNoRegistry(owner: EmbeddedCluster['owner']): string {
+  const target = owner === 'server' ? 'this MCP server' : 'it with a registry';
+  return `The cluster has no schema registry. Ask the user to restart ${target}.`;
 }

@@ -222,7 +222,8 @@ const fileCases: readonly FileCase[] = [
     title: 'names the restart if there is no registry',
     toFile: toSchemas,
     hasRegistry: false,
-    error: 'declares the subject .*has no schema registry. Restart it',
+    error:
+      'declares the subject .*has no schema registry. (Restart it|Ask the user to restart this MCP server)',
     allowsTombstone: true,
   },
   { title: "stops at a typo in the topic's entry", toFile: toTypo, error: 'Correct line 2 .*partitons' },

@@ -16,6 +16,7 @@ import type { WatchedCluster } from '../../services/clusters/live/liveCluster.ts
 import { type OpenConnection, openConnection } from '../../services/clusters/openConnection.ts';
 import type { ClusterChoices } from '../../views/dashboard/dashboardProtocol.ts';
 import { describeApplyCommand } from '../common/clusterCommand.ts';
+import type { ClusterSelection } from '../common/resolveCluster.ts';
 import type { InProcessControl } from '../launch/clusterRecorder.ts';
 import { type ClusterIdentity, ClusterProbe, type ProbeResult } from './connectProbe.ts';
 
@@ -24,6 +25,8 @@ export interface ConnectOptions {
   readonly allowsWrites: boolean;
   /** The absolute path of the folder with the code. */
   readonly folder: string;
+  /** The options that have selected the cluster, for the commands that an error names. */
+  readonly selection?: ClusterSelection;
   /** True for `broker --no-file`. Publishing then does not require what the cluster file declares. */
   readonly ignoresClusterFile?: boolean;
   /**
@@ -150,7 +153,8 @@ export class ConnectedCluster implements WatchedCluster {
     const projectGuard = createFolderGuard({
       folder,
       getCluster: () => connection,
-      describeApply: (l10n) => describeApplyCommand({ 'bootstrap-servers': this.#name }, l10n),
+      describeApply: (l10n) =>
+        describeApplyCommand(this.#options.selection ?? { 'bootstrap-servers': this.#name }, l10n),
     });
     const connection: OpenConnection = openConnection(
       {

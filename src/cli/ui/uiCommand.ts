@@ -16,6 +16,7 @@ export async function uiCommand(args: readonly string[]): Promise<number> {
   const profile = await resolveUiProfile(values);
   const { serveUi } = await import('./serveUi.ts');
   const ui = await serveUi({
+    selection: values,
     port,
     origin,
     portOption: '--port',

@@ -15,7 +15,13 @@ import {
 } from '../../services/project/findClusterOwner.ts';
 import { findClusterFile } from '../../services/project/loadClusterFile.ts';
 import { resetCluster } from '../../services/project/resetCluster.ts';
-import { type ClusterHandle, describeApply, type EmbeddedCluster, type McpClusters } from '../mcpClusters.ts';
+import {
+  type ClusterHandle,
+  describeApply,
+  describeNoRegistry,
+  type EmbeddedCluster,
+  type McpClusters,
+} from '../mcpClusters.ts';
 import { z } from '../mcpLibraries.ts';
 import { defineTool } from '../tool.ts';
 
@@ -139,10 +145,13 @@ async function reset(
     );
   const removeMessages = () => control.request({ type: 'reset' }, 'done');
   const file = await clusters.loadFile(owner?.clusterFile ?? cluster.address.clusterFile);
-  const applyAdvice = describeApply(cluster.owner, cluster.address);
+  const advice = {
+    applyAdvice: describeApply(cluster.owner, cluster.address),
+    registryAdvice: describeNoRegistry(cluster.owner),
+  };
   const { keptTopics = [] } = await resetCluster(
     file,
-    { ...cluster.address, applyAdvice, log },
+    { ...cluster.address, ...advice, log },
     removeMessages,
   );
   return keptTopics;

@@ -14,13 +14,21 @@ export interface FolderGuardOptions extends Pick<GuardedProject, 'getCluster' | 
   readonly path?: string | undefined;
   /** True if the cluster is known to be the project's, such as that of its editor window. */
   readonly isOwn?: boolean;
+  /** Replaces the advice to restart a cluster that has no registry. */
+  readonly registryAdvice?: string | undefined;
 }
 
-export function createFolderGuard({ folder, path, isOwn, ...project }: FolderGuardOptions): ClusterFileGuard {
+export function createFolderGuard({
+  folder,
+  path,
+  isOwn,
+  registryAdvice,
+  ...project
+}: FolderGuardOptions): ClusterFileGuard {
   return new ClusterFileGuard({
     ...project,
     readFile: async (l10n) => readDeclarations(path ?? (await findClusterFile(folder, () => {})), l10n),
     isProjectCluster: async (file) => isOwn || (await isProjectCluster(project.getCluster().service, file)),
-    describeNoRegistry: (_file, l10n) => describeRegistryRestart(l10n),
+    describeNoRegistry: (_file, l10n) => registryAdvice ?? describeRegistryRestart(l10n),
   });
 }

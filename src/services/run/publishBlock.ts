@@ -292,7 +292,9 @@ function toPipelineOptions({ plan, context }: PreparedProducer, { signal }: Publ
   const { service, registry, l10n } = context;
   const { sendSettings = createSendSettings(service, {}, () => {}) } = context;
   const produceOptions = { ...sendSettings, acks: plan.acks, signal };
-  return { service, registry, l10n, topic: plan.topic.text, keepsPartition: true, produceOptions };
+  const topic = plan.topic.text;
+  const topicEncoders = getTopicState(topic, context).encoders;
+  return { service, registry, l10n, topic, topicEncoders, keepsPartition: true, produceOptions };
 }
 
 /**

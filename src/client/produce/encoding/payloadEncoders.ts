@@ -72,7 +72,12 @@ export function withOverrides(
   encoder: PayloadEncoder,
 ): EncodingError {
   const { conflict, format, schema, isExplicit } = encoder;
-  if (conflict !== undefined) return error.withRemedies(conflict.code, ...conflict.remedies);
+  if (conflict !== undefined) {
+    // A conflict with the cluster file is no fault of the data.
+    const concernsFile = conflict.code === 'notApplied' || conflict.code === 'invalidClusterFile';
+    const reported = concernsFile ? new EncodingError(error.line, '{0}', conflict.text) : error;
+    return reported.withRemedies(conflict.code, ...conflict.remedies);
+  }
   if (isExplicit) return error;
   const remedies = listOverrides(side).filter(
     ({ option }) => format.name === 'schema' || option !== `${side}-schema`,

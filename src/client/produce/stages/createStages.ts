@@ -23,10 +23,17 @@ export function createStages(context: StageContext): readonly PublishStage[] {
   return [...stages, createTombstoneStage(context)];
 }
 
-function createProjectStage({ service, topic, l10n, produceOptions }: StageContext): PublishStage {
+function createProjectStage({
+  service,
+  topic,
+  topicEncoders,
+  l10n,
+  produceOptions,
+}: StageContext): PublishStage {
   let isChecked = false;
   return async (batch) => {
-    const check = isChecked ? undefined : service.profile.projectGuard?.checkTopic({ topic, l10n });
+    if (isChecked) return batch;
+    const check = topicEncoders?.checkTopic() ?? service.profile.projectGuard?.checkTopic({ topic, l10n });
     const conflict = check && (await runAfter(check, produceOptions.signal, () => check).catch(() => {}));
     if (conflict) throw new LineError(batch[0]?.line ?? 1, '{0}', conflict.text).withRemedies(conflict.code);
     isChecked = true;

@@ -1,7 +1,9 @@
 /** The options of the publish pipeline, and the contract of its stages. */
+
 import type { RecordHeader } from '../../../formats/messages/message.ts';
 import type { Remedy } from '../../../formats/messages/remedy.ts';
 import type { ProduceOptions } from '../../clusterService.ts';
+import type { TopicEncoders } from '../encoding/topicEncoders.ts';
 import type { LineMessage } from '../input/messageReader.ts';
 import type { SendSettings } from '../send/sendSettings.ts';
 import type { ComparedTopic } from './shapeWarner.ts';
@@ -36,6 +38,8 @@ export interface PipelineOptions extends ComparedTopic {
   readonly comparesShape?: boolean;
   /** Lets several inputs share one sample of the topic. */
   readonly comparison?: TopicComparison;
+  /** Lets several inputs share one check against the cluster file. */
+  readonly topicEncoders?: TopicEncoders;
   /** If undefined, the pipeline requests the limits when it needs them. */
   readonly limits?: TopicLimits | Promise<TopicLimits | undefined> | undefined;
   /** If true, the caller only validates, so no message is retained for sending. */
