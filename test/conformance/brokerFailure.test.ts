@@ -4,6 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import type { IResourceConfigEntry } from 'kafkajs';
+import { writeTxnMarkersApi } from '../../src/formats/protocol/messages/writeTxnMarkers.ts';
 import { canStopBrokers, killBroker, startBroker, stopBroker } from './cluster.ts';
 import {
   collect,
@@ -114,6 +115,25 @@ describe('when brokers fail', function () {
     await waitForIsr(topic, 3);
     const after = await produce(leader, found, batchOf(['d']));
     assert.deepEqual([after.errorCode, after.baseOffset], [0, 2]);
+  });
+
+  it('writes no transaction marker while the ISR is smaller than min.insync.replicas', async () => {
+    const configs = [{ name: 'min.insync.replicas', value: '3' }];
+    const name = await createAssignedTopic(clean, [[1, 2, 3]], configs);
+    await stopBroker(3);
+    const topic = await describeTopic(await connectRaw(clean), name, 1);
+    assert.ok(topic !== undefined);
+    const leader = await connectTo(clean, topic.partitions[0]?.leader ?? '');
+    const marker = {
+      producerId: 7,
+      producerEpoch: 0,
+      transactionResult: false,
+      coordinatorEpoch: 0,
+      topics: [{ name, partitionIndexes: [0] }],
+    };
+    const { markers } = await leader.request(writeTxnMarkersApi, 1, { markers: [marker] });
+    assert.equal(markers[0]?.topics[0]?.partitions[0]?.errorCode, 19, 'NOT_ENOUGH_REPLICAS');
+    assert.equal((await produce(leader, topic, batchOf(['a']), 1)).baseOffset, 0);
   });
 
   it('preserves committed offsets and group membership when the coordinator is killed', async () => {

@@ -88,6 +88,11 @@ function writeMarker(
     done(errorCodes.UNKNOWN_PRODUCER_ID);
     return;
   }
+  // The marker could not be committed, and each retry of the coordinator would append another one.
+  if (partition.underMinIsr) {
+    done(errorCodes.NOT_ENOUGH_REPLICAS);
+    return;
+  }
   const { timers, transactionalWrites } = broker;
   const { producerId, producerEpoch, coordinatorEpoch, transactionResult: isCommit } = marker;
   const type = isCommit ? 'commit' : 'abort';
