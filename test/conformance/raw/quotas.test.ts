@@ -12,6 +12,7 @@ import { fetchRequest, fetchVersion } from './fetching.ts';
 import { createShareGroup, ShareMember } from './shareMember.ts';
 import { batchOf, connectLeader, createRawTopic, produce } from './topics.ts';
 
+const invalidRequest = 42;
 const quotaExceeded = 89;
 /** The quota entity that matches the client ID of all raw connections. */
 const thisClient = ['client-id', 'conformance'] as const;
@@ -30,6 +31,22 @@ describe('quotas', () => {
     await alter(false);
     clean.defer(() => alter(true));
   }
+
+  it('must fit the type of their key', async () => {
+    const connection = await connectRaw(clean);
+    const validate = async (entityType: string, key: string, value: number) => {
+      const entries = [{ entity: [{ entityType, entityName: null }], ops: [{ key, value, remove: false }] }];
+      const response = await connection.request(alterClientQuotasApi, 1, { entries, validateOnly: true });
+      return response.entries[0]?.errorCode;
+    };
+    assert.equal(await validate('user', 'producer_byte_rate', 2 ** 63), 0);
+    assert.equal(await validate('user', 'producer_byte_rate', 1e19), invalidRequest);
+    assert.equal(await validate('user', 'consumer_byte_rate', 1e19), invalidRequest);
+    assert.equal(await validate('user', 'request_percentage', 1e19), 0);
+    assert.equal(await validate('user', 'controller_mutation_rate', 0.5), 0);
+    assert.equal(await validate('ip', 'connection_creation_rate', 2 ** 31 - 1), 0);
+    assert.equal(await validate('ip', 'connection_creation_rate', 2 ** 31), invalidRequest);
+  });
 
   it('reject topic creation above the mutation quota, and only throttle it in older versions (KIP-599)', async () => {
     const connection = await connectRaw(clean);

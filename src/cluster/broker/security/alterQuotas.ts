@@ -11,14 +11,18 @@ import type { QuotaEntity } from './quotas.ts';
 
 type QuotaEntry = Decoded<typeof alterClientQuotasApi.request>['entries'][number];
 
-/** Maps each quota key to whether its value must be an integer. */
-const clientQuotaKeys = new Map([
-  ['producer_byte_rate', true],
-  ['consumer_byte_rate', true],
-  ['request_percentage', false],
-  ['controller_mutation_rate', false],
+type QuotaType = 'INT' | 'LONG' | 'DOUBLE';
+type QuotaKeys = ReadonlyMap<string, QuotaType>;
+
+const clientQuotaKeys: QuotaKeys = new Map([
+  ['producer_byte_rate', 'LONG'],
+  ['consumer_byte_rate', 'LONG'],
+  ['request_percentage', 'DOUBLE'],
+  ['controller_mutation_rate', 'DOUBLE'],
 ]);
-const ipQuotaKeys = new Map([['connection_creation_rate', true]]);
+const ipQuotaKeys: QuotaKeys = new Map([['connection_creation_rate', 'INT']]);
+/** A request carries its values as doubles, in which `Long.MAX_VALUE` is 2 ** 63. */
+const maxValues = { INT: 2 ** 31 - 1, LONG: 2 ** 63, DOUBLE: Number.POSITIVE_INFINITY };
 
 export function alterQuotas(
   { image }: ControllerState,
@@ -51,7 +55,7 @@ export function alterQuotas(
  * Returns the quota keys that can be set on an entity.
  * @throws ApiError if the entity is invalid
  */
-function allowedKeys(entity: QuotaEntity): ReadonlyMap<string, boolean> {
+function allowedKeys(entity: QuotaEntity): QuotaKeys {
   const types = entity.map(({ entityType }) => entityType);
   const unknownType = types.find((type) => type !== 'user' && type !== 'client-id' && type !== 'ip');
   if (unknownType !== undefined) reject(`Unhandled client quota entity type: ${unknownType}`);
@@ -65,14 +69,12 @@ function allowedKeys(entity: QuotaEntity): ReadonlyMap<string, boolean> {
 }
 
 /** @throws ApiError if the key or the value is invalid */
-function checkQuotaValue(
-  keys: ReadonlyMap<string, boolean>,
-  { key, value }: QuotaEntry['ops'][number],
-): void {
-  const mustBeInteger = keys.get(key);
-  if (mustBeInteger === undefined) reject(`Invalid configuration key ${key}`);
+function checkQuotaValue(keys: QuotaKeys, { key, value }: QuotaEntry['ops'][number]): void {
+  const type = keys.get(key);
+  if (type === undefined) reject(`Invalid configuration key ${key}`);
   if (!(value > 0)) reject(`Quota ${key} must be greater than 0`);
-  if (mustBeInteger === true && !Number.isInteger(value)) reject(`Configuration ${key} must be a Long value`);
+  if (value > maxValues[type]) reject(`Quota ${key} is too large for the type ${type}`);
+  if (type !== 'DOUBLE' && !Number.isInteger(value)) reject(`Configuration ${key} must be a Long value`);
 }
 
 function reject(reason: string): never {

@@ -102,6 +102,15 @@ describe('quotas', () => {
     ['a user without a name', 'user=', { key, value: 5 }, 42],
     ['an unknown key', 'user=anna', { key: 'x', value: 5 }, 42],
     ['a fractional byte rate', 'user=anna', { key, value: 0.5 }, 42],
+    ['the largest byte rate', 'user=anna', { key, value: 2 ** 63 }, 0],
+    ['a byte rate beyond 64 bits', 'user=anna', { key, value: 1e19 }, 42],
+    ['a fractional percentage', 'user=anna', { key: 'request_percentage', value: 0.5 }, 0],
+    [
+      'a connection rate beyond 32 bits',
+      'ip=127.0.0.1',
+      { key: 'connection_creation_rate', value: 2 ** 31 },
+      42,
+    ],
     ['a rate of zero', 'user=anna', { key, value: 0 }, 42],
   ] as const) {
     it(`${errorCode === 0 ? 'accepts' : 'rejects'} ${what}`, () => {
