@@ -110,6 +110,16 @@ describe('a user with limited permissions on Apache Kafka', () => {
     assert.deepEqual(await createClient(clean, plainLogin('nobody')).describeGroups(), []);
   });
 
+  it('can detect by a deletion that a topic does not exist, but only if it may describe the topic', async () => {
+    const absent = unique('rights');
+    const client = createClient(clean, plainLogin('operator'));
+    const getErrorName = async () =>
+      ((await expectFailure(client.deleteTopics([absent]))) as KafkaError).name;
+    assert.equal(await getErrorName(), 'TOPIC_AUTHORIZATION_FAILED');
+    await allow('operator', 'DESCRIBE', { topic: absent });
+    await eventually('the new error', async () => (await getErrorName()) === 'UNKNOWN_TOPIC_OR_PARTITION');
+  });
+
   const partitionOffset = { topic, partition: 0, offset: 0 };
   const newTopic = { name: topic, partitions: 1, replicationFactor: 1 };
   const retention = { set: { 'retention.ms': '1000' } };

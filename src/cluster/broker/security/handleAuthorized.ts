@@ -6,6 +6,7 @@
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import type { Api, Decoded, Encodable } from '../../../formats/protocol/schema.ts';
 import type { Broker } from '../broker.ts';
+import type { MetadataImage } from '../controller/metadataImage.ts';
 import type { Handler, RequestContext } from '../handlers/handler.ts';
 import { allPermissions, type ClientPermissions } from './permissions.ts';
 import type { ApiAcls, RequiredAcl, TopicNameResolver } from './requiredAcls.ts';
@@ -21,6 +22,7 @@ interface UntypedItemAcl {
   readonly requestField: string;
   readonly responseField: string;
   required(item: unknown, resolveTopicName: TopicNameResolver, request: Request): RequiredAcl | undefined;
+  replaceError?(item: unknown, permissions: ClientPermissions, image: MetadataImage): number | undefined;
   readonly allOrNothing?: true;
   errorItem?(item: unknown, errorCode: number): Fields;
 }
@@ -76,6 +78,7 @@ export function handleAuthorized(
     request,
     context,
     resolveTopicName,
+    broker.image,
   );
   if (!hasAuthorizedItems) {
     sendMerged(errorResponses);
@@ -101,6 +104,7 @@ function splitByPermission(
   request: Request,
   { permissions, apiVersion }: RequestContext,
   resolveTopicName: TopicNameResolver,
+  image: MetadataImage,
 ): SplitRequest {
   const fields = request as Fields;
   const lists = itemAcls(acls).filter(({ requestField }) => Array.isArray(fields[requestField]));
@@ -110,11 +114,20 @@ function splitByPermission(
   };
   const errorResponses: (Response | undefined)[] = [];
   const authorizedLists = lists.map(
-    ({ requestField, responseField, required, allOrNothing, errorItem }): [string, unknown[]] => {
+    ({
+      requestField,
+      responseField,
+      required,
+      replaceError,
+      allOrNothing,
+      errorItem,
+    }): [string, unknown[]] => {
       const items = fields[requestField] as readonly unknown[];
       const errors = items.map((item) => {
         const requirement = required(item, resolveTopicName, request);
-        return requirement && authorizationError(permissions, requirement);
+        const error = requirement && authorizationError(permissions, requirement);
+        if (error === undefined) return undefined;
+        return replaceError?.(item, permissions, image) ?? error;
       });
       const isAnyDenied = errors.some((error) => error !== undefined);
       const notAttemptedError =

@@ -4,7 +4,7 @@
  */
 import { zeroUuid } from '../../../formats/protocol/bytes.ts';
 import type { Api, Decoded, Encodable } from '../../../formats/protocol/schema.ts';
-import { groupResource, topicResource } from '../controller/metadataImage.ts';
+import { groupResource, type MetadataImage, topicResource } from '../controller/metadataImage.ts';
 import type { ClientPermissions } from './permissions.ts';
 import { clusterResourceName, type Operation, type ResourceType } from './resources.ts';
 
@@ -44,6 +44,12 @@ export type ItemAcl<A extends Api> = {
       resolveTopicName: TopicNameResolver,
       request: Decoded<A['request']>,
     ): RequiredAcl | undefined;
+    /** Returns an error that replaces the authorization error of an unauthorized item, or undefined. */
+    replaceError?(
+      item: Element<Decoded<A['request']>[Field]>,
+      permissions: ClientPermissions,
+      image: MetadataImage,
+    ): number | undefined;
     /** If one item is unauthorized, the others are not attempted. */
     readonly allOrNothing?: true;
     /**

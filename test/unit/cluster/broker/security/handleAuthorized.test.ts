@@ -191,6 +191,18 @@ describe('client with limited permissions', () => {
     assert.equal(admin.request(describeAclsApi, matchAll).resources.length, 1);
     assert.deepEqual(anna.request(listGroupsApi, {}).groups, []);
   });
+
+  it('can detect by a deletion that a topic does not exist, but only if it may describe the topic', () => {
+    allow(8, 'absent');
+    const getError = (name: string, version: number) => {
+      const topics = version < 6 ? { topicNames: [name] } : { topics: [{ name, topicId: zeroUuid }] };
+      return anna.request(deleteTopicsApi, { ...topics, timeoutMs: 1000 }, version).responses[0]?.errorCode;
+    };
+    for (const version of [5, 6]) {
+      const errors = ['absent', 'open', 'nothing'].map((name) => getError(name, version));
+      assert.deepEqual(errors, [3, 29, 29], `version ${version}`);
+    }
+  });
 });
 
 const matchAll = {
