@@ -42,6 +42,6 @@ describe('a staged restore', () => {
     rmSync(join(directory(), 'node-1'), { recursive: true });
     renameSync(join(directory(), '.eddy-restore', 'node-1'), join(directory(), 'node-1'));
     await completeRestore(directory());
-    assert.deepEqual(listFiles(), ['node-1/new', 'node-2/new']);
+    assert.deepEqual(listFiles(), ['.restored', 'node-1/new', 'node-2/new']);
   });
 });
