@@ -8,6 +8,7 @@ const flags = {
   transactions: '--transactions',
   consumerGroup: '--consumer-group',
   shareGroup: '--share-group',
+  deadLetters: '--dead-letters',
   streamsGroup: '--streams-group',
 } as const;
 

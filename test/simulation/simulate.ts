@@ -4,7 +4,7 @@
  * clients, unless `--transactions`, `--consumer-group`, `--share-group`, `--streams-group` or `--plain`
  * (none) is given. Every fourth of those seeds uses fast rejoin, and `--fast-rejoin` turns it on for all.
  * `--small-cache` makes the brokers read most batches from their files. `--overflow` simulates a temporary
- * cluster that crosses its memory limit.
+ * cluster that crosses its memory limit. `--dead-letters` runs a share group with a dead-letter topic.
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
@@ -23,6 +23,7 @@ const { values } = parseArgs({
     transactions: { type: 'boolean', default: false },
     'consumer-group': { type: 'boolean', default: false },
     'share-group': { type: 'boolean', default: false },
+    'dead-letters': { type: 'boolean', default: false },
     'streams-group': { type: 'boolean', default: false },
     'fast-rejoin': { type: 'boolean', default: false },
     'small-cache': { type: 'boolean', default: false },
@@ -57,10 +58,12 @@ function* histories(): Generator<History> {
     const { trace, transactions, plain } = values;
     const consumerGroup = values['consumer-group'];
     const shareGroup = values['share-group'];
+    const deadLetters = values['dead-letters'];
     const streamsGroup = values['streams-group'];
-    const hasClientFlags = plain || transactions || consumerGroup || shareGroup || streamsGroup;
+    const hasClientFlags =
+      plain || transactions || consumerGroup || shareGroup || deadLetters || streamsGroup;
     const extras = hasClientFlags
-      ? { transactions, consumerGroup, shareGroup, streamsGroup }
+      ? { transactions, consumerGroup, shareGroup, deadLetters, streamsGroup }
       : defaultExtras(seed);
     yield {
       seed,
@@ -88,6 +91,7 @@ function reportFailure({ history: { seed }, failure, trace }: HistoryOutcome): v
       'transactions',
       'consumer-group',
       'share-group',
+      'dead-letters',
       'streams-group',
       'fast-rejoin',
       'small-cache',

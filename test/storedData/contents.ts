@@ -5,7 +5,7 @@
  */
 
 /** The releases for which `write.ts` has written a fixture in each form. */
-export const releases = ['0.8.0', '0.13.0', '0.14.0'];
+export const releases = ['0.8.0', '0.13.0', '0.14.0', '0.17.0'];
 /** A data directory after a clean shutdown, one after a crash, and the save of a cluster in memory. */
 export const storedForms = ['stopped', 'killed', 'memory'] as const;
 export type StoredForm = (typeof storedForms)[number];

@@ -32,6 +32,8 @@ export async function until<Result>(
   throw new Error(`not within ${timeoutMs / 1000} s: ${description}`);
 }
 
+const [upgrade, safeDowngrade] = [1, 2] as const;
+
 export class RawClient {
   readonly #bootstrap: string;
 
@@ -58,8 +60,9 @@ export class RawClient {
     return response.finalizedFeatures.find((feature) => feature.name === name)?.maxVersionLevel ?? 0;
   }
 
-  async raiseFeature(feature: string, maxVersionLevel: number): Promise<void> {
-    const featureUpdates = [{ feature, maxVersionLevel }];
+  async setFeature(feature: string, maxVersionLevel: number): Promise<void> {
+    const upgradeType = maxVersionLevel < (await this.feature(feature)) ? safeDowngrade : upgrade;
+    const featureUpdates = [{ feature, maxVersionLevel, upgradeType }];
     await requestOnce(this.#bootstrap, updateFeaturesApi, 2, { featureUpdates });
     await until(feature, async () => (await this.feature(feature)) === maxVersionLevel || undefined);
   }

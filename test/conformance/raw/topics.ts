@@ -32,8 +32,8 @@ export async function createRawTopic(
   clean: CleanUp,
   partitions = 1,
   configs: Readonly<Record<string, string>> = {},
+  name = unique('conformance.raw'),
 ): Promise<RawTopic> {
-  const name = unique('conformance.raw');
   const connection = await connectRaw(clean);
   const overrides = Object.entries(configs).map(([key, value]) => ({ name: key, value }));
   const topics = [{ name, numPartitions: partitions, replicationFactor: 3, configs: overrides }];

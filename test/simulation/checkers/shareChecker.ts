@@ -10,6 +10,7 @@ export interface RecordAcquisition {
   readonly member: string;
   readonly from: number;
   readonly until: number;
+  /** Also true for a rejection, which ends the deliveries too. */
   readonly isAccepted: boolean;
 }
 

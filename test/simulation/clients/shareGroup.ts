@@ -1,9 +1,11 @@
 /**
  * A share group whose members join, leave and crash at random. It reads a topic from the start and must
- * process every record.
+ * process every record. With a dead-letter topic, each record must be processed or have a dead letter.
  */
 import { errorCodes } from '../../../src/formats/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../../src/formats/protocol/messages/incrementalAlterConfigs.ts';
+import type { ClusterInspector } from '../checkers/clusterInspector.ts';
+import { DeadLetterChecker } from '../checkers/deadLetterChecker.ts';
 import { check } from '../checkers/safetyViolation.ts';
 import { ShareChecker } from '../checkers/shareChecker.ts';
 import { backoffMs, type ClientHost, randomInt, requestTimeoutMs, schedule } from './clientHost.ts';
@@ -13,6 +15,7 @@ import { WireClient } from './wireClient.ts';
 export interface ShareGroupOptions {
   readonly group: string;
   readonly topic: string;
+  readonly deadLetterTopic: string | undefined;
 }
 
 const groupResource = 32;
@@ -26,19 +29,29 @@ export class ShareGroup {
   readonly #host: ClientHost;
   readonly #options: ShareGroupOptions;
   readonly #checker = new ShareChecker();
+  readonly #deadLetters: DeadLetterChecker | undefined;
   #members: ShareMember[] = [];
   #nextMemberNumber = 0;
   #finishing = false;
 
-  constructor(host: ClientHost, options: ShareGroupOptions) {
+  constructor(host: ClientHost, inspector: ClusterInspector, options: ShareGroupOptions) {
     this.#host = host;
     this.#options = options;
+    if (options.deadLetterTopic !== undefined)
+      this.#deadLetters = new DeadLetterChecker(inspector, options.deadLetterTopic);
   }
 
-  /** Sets the group's offset reset policy before any member joins. */
+  /** Sets the group's configs before any member joins. */
   prepare(done: () => void): void {
     const client = new WireClient(this.#host.network, `admin of ${this.#options.group}`);
-    const configs = [{ name: 'share.auto.offset.reset', configOperation: 0, value: 'earliest' }];
+    const { deadLetterTopic } = this.#options;
+    const values = new Map([['share.auto.offset.reset', 'earliest']]);
+    if (deadLetterTopic !== undefined) {
+      values.set('errors.deadletterqueue.topic.name', deadLetterTopic);
+      values.set('errors.deadletterqueue.copy.record.enable', 'true');
+      values.set('share.delivery.count.limit', '2');
+    }
+    const configs = Array.from(values, ([name, value]) => ({ name, configOperation: 0, value }));
     const resource = { resourceType: groupResource, resourceName: this.#options.group, configs };
     const [nodeId = 0] = this.#host.nodeIds;
     client.request(
@@ -75,6 +88,7 @@ export class ShareGroup {
 
   checkFinalState(): void {
     check(this.isConsumed, `${this.#options.group} never processed ${this.#firstUnprocessed}`);
+    this.#deadLetters?.checkOrigins();
   }
 
   close(): void {
@@ -82,7 +96,9 @@ export class ShareGroup {
   }
 
   get #firstUnprocessed(): string | undefined {
-    return this.#checker.findUnprocessed(this.#host.records.observedValues(this.#options.topic));
+    const deadLetters = this.#deadLetters?.readValues();
+    const values = [...this.#host.records.observedValues(this.#options.topic)];
+    return this.#checker.findUnprocessed(values.filter((value) => !deadLetters?.has(value)));
   }
 
   #churn(): void {
@@ -99,7 +115,8 @@ export class ShareGroup {
     const { group, topic } = this.#options;
     const name = `share member ${this.#nextMemberNumber++}`;
     this.#host.note(`${name} of ${group} starts`);
-    const member = new ShareMember(this.#host, { group, name, topic, checker: this.#checker });
+    const hasFailures = this.#deadLetters !== undefined;
+    const member = new ShareMember(this.#host, { group, name, topic, checker: this.#checker, hasFailures });
     this.#members.push(member);
     member.start();
   }

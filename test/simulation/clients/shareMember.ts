@@ -27,6 +27,8 @@ export interface ShareMemberOptions {
   readonly name: string;
   readonly topic: string;
   readonly checker: ShareChecker;
+  /** If true, some records fail on every delivery, so that only a dead letter can complete them. */
+  readonly hasFailures: boolean;
 }
 
 /** A range of acquired records that are all acknowledged in the same way. */
@@ -62,6 +64,10 @@ const maxWorkMs = 60;
 const slowWorkMs = 1_200;
 const accept = 1;
 const release = 2;
+const reject = 3;
+/** The acknowledge types of the records that always fail, by their offset modulo `failureCycle`. */
+const failureTypes = [reject, reject, release];
+const failureCycle = 11;
 
 export class ShareMember {
   readonly #host: ClientHost;
@@ -227,9 +233,21 @@ export class ShareMember {
       const range = acquired.find(
         ({ firstOffset, lastOffset }) => firstOffset <= offset && offset <= lastOffset,
       );
-      if (range?.isAccepted) this.#options.checker.onProcessed(decodeText(value));
+      if (range?.isAccepted && this.#getFailureType(offset) === undefined)
+        this.#options.checker.onProcessed(decodeText(value));
     }
     return acquired;
+  }
+
+  #getFailureType(offset: number): number | undefined {
+    return this.#options.hasFailures ? failureTypes[offset % failureCycle] : undefined;
+  }
+
+  #listAcknowledgeTypes({ firstOffset, lastOffset, isAccepted }: AcquiredRange): readonly number[] {
+    const type = isAccepted ? accept : release;
+    if (!this.#options.hasFailures) return [type];
+    const length = lastOffset - firstOffset + 1;
+    return Array.from({ length }, (_, index) => this.#getFailureType(firstOffset + index) ?? type);
   }
 
   /**
@@ -242,8 +260,12 @@ export class ShareMember {
     for (const { firstOffset, lastOffset, isAccepted, from, ...lock } of acquired) {
       const isLate = this.#host.timers.now >= lock.lockedUntilMs;
       if (isLate || leaderEpoch === undefined || leaderEpoch !== lock.leaderEpoch) continue;
-      for (let offset = firstOffset; offset <= lastOffset; offset += 1)
-        checker.onAcknowledged(`${topic}-${session.partition}`, offset, { member, from, until, isAccepted });
+      for (let offset = firstOffset; offset <= lastOffset; offset += 1) {
+        const failureType = this.#getFailureType(offset);
+        const isFinal = failureType === undefined ? isAccepted : failureType === reject;
+        const acquisition = { member, from, until, isAccepted: isFinal };
+        checker.onAcknowledged(`${topic}-${session.partition}`, offset, acquisition);
+      }
     }
   }
 
@@ -257,10 +279,10 @@ export class ShareMember {
   }
 
   #topics({ partition, acquired }: Session) {
-    const acknowledgementBatches = acquired.map(({ firstOffset, lastOffset, isAccepted }) => ({
-      firstOffset,
-      lastOffset,
-      acknowledgeTypes: [isAccepted ? accept : release],
+    const acknowledgementBatches = acquired.map((range) => ({
+      firstOffset: range.firstOffset,
+      lastOffset: range.lastOffset,
+      acknowledgeTypes: this.#listAcknowledgeTypes(range),
     }));
     const partitions = [{ partitionIndex: partition, acknowledgementBatches }];
     return [{ topicId: this.#metadata.topicId(this.#options.topic), partitions }];

@@ -60,6 +60,8 @@ export interface WorkloadExtras {
   readonly consumerGroup?: boolean;
   /** Adds a share group. */
   readonly shareGroup?: boolean;
+  /** Adds a share group whose failed records go to a dead-letter topic. */
+  readonly deadLetters?: boolean;
   /** Adds a Kafka Streams application. With `transactions`, a second one processes messages exactly once. */
   readonly streamsGroup?: boolean;
   /** Turns on `eddy.fast.rejoin`. */
@@ -90,6 +92,7 @@ export class Workload {
   readonly #orders: NewTopic;
   readonly #payments: NewTopic;
   readonly #accounts: NewTopic;
+  readonly #topics: readonly NewTopic[];
   readonly #maxBatchRecords: number;
   /** Slows the other producers down in histories that focus on transactions. */
   readonly #intervalFactor: number;
@@ -123,9 +126,17 @@ export class Workload {
     this.#groups = groups
       .filter(({ isEnabled }) => isEnabled)
       .map(({ group, protocols }) => new ConsumerGroup(host, { group, topic, partitions, protocols }));
-    this.#shareGroup = extras.shareGroup
-      ? new ShareGroup(host, { group: 'packing', topic: orders.name })
-      : undefined;
+    const deadLetterTopic = extras.deadLetters ? 'dlq.orders' : undefined;
+    const topics = [orders, payments, accounts];
+    if (deadLetterTopic !== undefined) {
+      const configs = { 'errors.deadletterqueue.group.enable': 'true' };
+      topics.push({ ...orders, name: deadLetterTopic, partitions: 2, configs });
+    }
+    this.#topics = topics;
+    this.#shareGroup =
+      extras.shareGroup || extras.deadLetters
+        ? new ShareGroup(host, inspector, { group: 'packing', topic: orders.name, deadLetterTopic })
+        : undefined;
     this.#admin = new Admin(host, Math.min(2, profile.nodes));
     this.#reassigner = new Reassigner(host, this.#topics);
     this.#noiseProducers = [orders, payments].map(
@@ -307,10 +318,6 @@ export class Workload {
     this.#host.note(`a member ${isGraceful ? 'leaves' : 'dies'}`);
     if (isGraceful) member?.leave();
     else member?.crash();
-  }
-
-  get #topics(): readonly NewTopic[] {
-    return [this.#orders, this.#payments, this.#accounts];
   }
 
   #highWatermark(topic: string, partition: number): number {

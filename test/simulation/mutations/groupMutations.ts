@@ -53,3 +53,25 @@ export const shareGroupMutations: readonly Mutation[] = [
     replace: 'state: deliveryStates.available,\n      firstBatchSize',
   },
 ].map((mutation) => ({ ...mutation, extras: { shareGroup: true } }));
+
+export const deadLetterMutations: readonly Mutation[] = [
+  {
+    name: 'new leader treats a record without its dead letter as completed',
+    file: 'cluster/broker/share/sharePartition.ts',
+    find: 'state: deliveryState,\n      firstBatchSize',
+    replace:
+      'state: deliveryState === deliveryStates.archiving ? deliveryStates.archived : deliveryState,\n      firstBatchSize',
+  },
+  {
+    name: 'dead letter is dropped after a temporary error',
+    file: 'cluster/broker/share/deadLetterWriter.ts',
+    find: 'isClusterFull || errorByCode(errorCode).retriable',
+    replace: 'isClusterFull',
+  },
+  {
+    name: 'dead letter counts as written before it is replicated',
+    file: 'cluster/broker/share/deadLetterWriter.ts',
+    find: 'acks: -1',
+    replace: 'acks: 1',
+  },
+].map((mutation) => ({ ...mutation, extras: { deadLetters: true } }));

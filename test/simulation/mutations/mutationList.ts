@@ -2,7 +2,12 @@
  * Deliberate bugs that a Kafka broker could have, and that the simulation must catch. Each mutation replaces
  * a piece of source text that must occur exactly once. `caught.txt` lists the seed that catches it.
  */
-import { consumerGroupMutations, shareGroupMutations, streamsGroupMutations } from './groupMutations.ts';
+import {
+  consumerGroupMutations,
+  deadLetterMutations,
+  shareGroupMutations,
+  streamsGroupMutations,
+} from './groupMutations.ts';
 import type { Mutation } from './installMutation.ts';
 import { transactionMutations } from './transactionMutations.ts';
 
@@ -427,4 +432,5 @@ export const mutations: readonly Mutation[] = [
   ...consumerGroupMutations,
   ...streamsGroupMutations,
   ...shareGroupMutations,
+  ...deadLetterMutations,
 ];

@@ -127,10 +127,7 @@ const configure: RunCommand = ({ cluster }, { words: [type = '', resourceName = 
 /** `dead-letters dlq.orders-0` prints the key, the value and the header values of the committed records. */
 const deadLetters: RunCommand = ({ cluster }, { words: [partitionName] }) => {
   const { topic, partition } = parsePartition(partitionName);
-  const leader = cluster.inspector.registration(topic, partition)?.leader ?? -1;
-  const replica = cluster.cluster
-    .broker(leader)
-    ?.replicas.find(cluster.inspector.image?.topicsByName.get(topic)?.id ?? '', partition);
+  const replica = cluster.inspector.leaderReplica(topic, partition);
   if (replica === undefined) return ['no leader'];
   const { log, highWatermark } = replica;
   const { records } = log.read(log.logStartOffset, Infinity, highWatermark, true);

@@ -148,10 +148,23 @@ describe('stored data', () => {
     unpack('format-1-stopped', directory());
     const cluster = await start();
     assert.equal(await cluster.wire.feature('streams.version'), 0);
-    await cluster.wire.raiseFeature('streams.version', 1);
+    await cluster.wire.setFeature('streams.version', 1);
     await cluster.close();
     assert.equal(await (await start()).wire.feature('streams.version'), 1);
   });
+
+  for (const form of storedForms)
+    it(`raises share.version of release 0.17.0 once, so that a later downgrade remains: ${form}`, async () => {
+      unpack(`format-1-0.17.0-${form}`, directory());
+      const source = form === 'memory' ? await convertSave() : directory();
+      // The next start reads the brokers' registrations from a snapshot.
+      const configs = { 'metadata.log.max.record.bytes.between.snapshots': '1' };
+      const cluster = await start(source, { configs });
+      assert.equal(await cluster.wire.feature('share.version'), 2);
+      await cluster.wire.setFeature('share.version', 1);
+      await cluster.close();
+      assert.equal(await (await start(source)).wire.feature('share.version'), 1);
+    });
 
   it('has persisted the initial topics when the cluster reports that it is ready', async () => {
     const cluster = await start(join(directory(), 'a'), { topics: [{ name: 'first', partitions: 2 }] });
