@@ -206,7 +206,8 @@ export function renderResult({
     );
     return html`<span class="exported" title=${describeActionResult(result, numberFormatter)}><span class="cut">${text}</span></span>`;
   }
-  return html`<span class=${result.kind === 'exportFailed' ? 'bad' : ''}>${describeActionResult(result, numberFormatter)}</span>`;
+  const isError = result.kind === 'exportFailed' || result.kind === 'notResendable';
+  return html`<span class=${isError ? 'bad' : ''}>${describeActionResult(result, numberFormatter)}</span>`;
 }
 
 export function describeActionResult(result: MessagesActionResult, numberFormatter: NumberFormatter): string {
@@ -225,6 +226,8 @@ export function describeActionResult(result: MessagesActionResult, numberFormatt
       return l10n.t(
         'Cannot filter by this field. It is empty, binary, or too large. Enter a text filter instead.',
       );
+    case 'notResendable':
+      return result.message;
     case 'untraceable':
       return l10n.t('Nothing to trace. Select a text or a number with 1 to 1,000 characters.');
     case 'exporting':

@@ -81,6 +81,7 @@ async function copyMessages(
     ...target,
     l10n,
     keepsPartition: true,
+    isClone: true,
     produceOptions: { signal, compression: plan.compression },
     onProgress: (sent) => options.onProgress?.(sent),
     onWarning: ({ text }) => warnings.push(text),

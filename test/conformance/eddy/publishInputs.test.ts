@@ -203,6 +203,27 @@ describe('the same input in every front end', () => {
     );
   });
 
+  it("rejects a share group's dead letter without a key and a value, and names its original", async () => {
+    const client = openClient(clean);
+    const source = await createTopic(client, { title: '', text: '', expected: [] });
+    const topic = await createTopic(client, { title: '', text: '', expected: [] });
+    const headers = Object.entries({ topic, partition: '1', offset: '41' }).map(([name, value]) => ({
+      key: `__dlq.errors.${name}`,
+      value: Buffer.from(value),
+    }));
+    await client.produce([{ topic: source, value: null, headers }]);
+    for (const format of ['json', 'csv']) {
+      const output = await runPublish([source, '--format', format], '', 'read');
+      const exported = output.slice(output.search(/\{|timestamp,/));
+      for (const options of format === 'csv' ? [[]] : [['--reset-retries'], ['--key', 'a']]) {
+        const result = await runPublish([topic, ...options], exported);
+        assert.match(result, /^exit code [12]: /);
+        assert.ok(result.includes(`original instead: topic ${topic}, partition 1, offset 41`), result);
+      }
+    }
+    assert.deepEqual(await sampleTopic(client, topic, { readTimeoutMs: 30_000 }), []);
+  });
+
   it('gives a message a new timestamp with --reset-retries, unless --timestamp keeps its own', async () => {
     const client = openClient(clean);
     const topic = await createTopic(client, { title: '', text: '', expected: [] });

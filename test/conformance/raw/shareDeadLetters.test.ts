@@ -1,12 +1,20 @@
 /** The broker writes a dead letter for each record that a share group rejects or gives up (KIP-1191). */
 import assert from 'node:assert/strict';
-import { gzipSync } from 'node:zlib';
+import { codecs } from '../../../src/formats/compression/codecs.ts';
 import { apiVersionsApi } from '../../../src/formats/protocol/messages/apiVersions.ts';
 import { batchPositions, batchView } from '../../../src/formats/protocol/recordBatch.ts';
 import { decodeRecords, encodeBatch } from '../../../src/formats/protocol/records.ts';
 import { captureLog, isEddy } from '../cluster.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
-import { alterConfigs, brokerResource, remove, set, topicResource, waitForConfig } from './configs.ts';
+import {
+  alterConfigs,
+  brokerResource,
+  describeResource,
+  remove,
+  set,
+  topicResource,
+  waitForConfig,
+} from './configs.ts';
 import { connectRaw, connectTo, software } from './connection.ts';
 import { fetchOne } from './fetching.ts';
 import { createShareGroup, ShareMember } from './shareMember.ts';
@@ -151,7 +159,9 @@ describe('dead letters of share groups', () => {
     assert.equal((await alterConfigs(admin, brokers, [[autoCreate, set, 'true']]))[0], 0);
     await waitForConfig(member.leader, brokers, autoCreate, 'true', defaultBrokerSource);
     assert.equal(await member.acknowledge([0, 0, reject]), 0);
-    const created = await eventually('the topic', () => describeTopic(admin, name, 1));
+    const broker = [brokerResource, String(member.topic.partitions[0]?.leaderId)] as const;
+    const partitions = (await describeResource(member.leader, broker, ['num.partitions']))?.configs[0]?.value;
+    const created = await eventually('the topic', () => describeTopic(admin, name, Number(partitions)));
     assert.deepEqual((await readDeadLetters(created, 1))[0]?.summary, [0, 1, rejected]);
     const leader = await connectTo(clean, created.partitions[0]?.leader ?? '');
     await waitForConfig(leader, [topicResource, name], enableConfig, 'true', topicSource);
@@ -193,9 +203,5 @@ describe('dead letters of share groups', () => {
 });
 
 function gzipBatch(values: readonly string[]): Buffer {
-  const compression = {
-    compress: (_codec: number, bytes: Uint8Array) => gzipSync(bytes),
-    decompress: assert.fail,
-  };
-  return batchOf(values, { codec: 1, compression }, 'key');
+  return batchOf(values, { codec: 1, compression: codecs }, 'key');
 }

@@ -1,5 +1,6 @@
 /** Helpers for the raw tests that create topics and batches, and find partition leaders and coordinators. */
 import assert from 'node:assert/strict';
+import { codecs } from '../../../src/formats/compression/codecs.ts';
 import { zeroUuid } from '../../../src/formats/protocol/bytes.ts';
 import { createTopicsApi } from '../../../src/formats/protocol/messages/createTopics.ts';
 import { findCoordinatorApi } from '../../../src/formats/protocol/messages/findCoordinator.ts';
@@ -132,7 +133,7 @@ export function decodeValues(records: Buffer | null | undefined): readonly strin
   const values: string[] = [];
   let rest = records ?? Buffer.alloc(0);
   while (rest.length > 0) {
-    for (const { value } of decodeRecords(rest)) values.push(value?.toString() ?? 'null');
+    for (const { value } of decodeRecords(rest, codecs)) values.push(value?.toString() ?? 'null');
     rest = rest.subarray(12 + rest.readInt32BE(8));
   }
   return values;

@@ -103,6 +103,12 @@ describe('cloneTopic', () => {
     );
   }
 
+  it("copies a share group's dead letter that has no key and no value", async () => {
+    await publish({ value: null, headers: [{ key: '__dlq.errors.topic', value: Buffer.from('orders') }] });
+    await clone();
+    assert.equal((await readCopy()).length, 1);
+  });
+
   it('uses the ID that the target has for the same schema, without a confirmation', async () => {
     const schema = avro('Payment', 'amount', 'customer');
     await target.registry.register(`${topic}-value`, schema);

@@ -29,6 +29,8 @@ export interface PipelineOptions extends ComparedTopic {
    * `remove` leaves the headers about the failure to the caller. The other choices remove them too.
    */
   readonly retryHeaders?: 'remove' | 'removeWithFailure' | 'removeIfSentBack' | undefined;
+  /** True for the copy of a whole topic into a new one, in which a dead letter stays a dead letter. */
+  readonly isClone?: boolean | undefined;
   /** The headers that the user adds to each message. They are never removed. */
   readonly addedHeaders?: readonly RecordHeader[] | undefined;
   /**

@@ -1,10 +1,12 @@
 /**
  * Handles the retry count and the error headers of dead letters. If the count stays, a consumer can give up
  * after its first failure. If the original position stays, a new failure is credited to the first message.
+ * Before it removes these headers, it rejects a dead letter that has no content.
  */
 
 import { formatLimitedList } from '../../../base/text/formatLimitedList.ts';
 import { findOriginalTopic, isRetryHeader } from '../../../formats/messages/deadLetters/deadLetter.ts';
+import { findEmptyDeadLetterError } from '../../../formats/messages/deadLetters/findEmptyDeadLetterError.ts';
 import {
   hasDeadLetterHeaders,
   listFailureHeaders,
@@ -18,9 +20,13 @@ export function createRetryHeaderStage({
   topic,
   retryHeaders,
   addedHeaders = [],
+  isClone,
   l10n,
   onWarning,
-}: Pick<StageContext, 'topic' | 'retryHeaders' | 'addedHeaders' | 'l10n' | 'onWarning'>): PublishStage {
+}: Pick<
+  StageContext,
+  'topic' | 'retryHeaders' | 'addedHeaders' | 'isClone' | 'l10n' | 'onWarning'
+>): PublishStage {
   const addedNames = new Set(addedHeaders.map(({ key }) => key));
   const isAffected = ({ headers }: LineMessage): boolean => {
     if (retryHeaders === 'removeWithFailure') return headers !== undefined;
@@ -29,6 +35,10 @@ export function createRetryHeaderStage({
     return retryHeaders === 'remove' || findOriginalTopic({ topic: '', headers }) === topic;
   };
   return async (batch) => {
+    for (const message of isClone ? [] : batch) {
+      const error = findEmptyDeadLetterError(message, message.line);
+      if (error !== undefined) throw error;
+    }
     const line = batch.find(isAffected)?.line;
     if (line === undefined) return batch;
     if (retryHeaders === undefined) {

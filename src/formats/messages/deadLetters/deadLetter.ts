@@ -7,6 +7,7 @@ import { asBuffer, decodeUtf8 } from '../bytes.ts';
 import { headerText } from '../decoded.ts';
 import { decodeHeaders } from '../formats/headers.ts';
 import type { MessageToSend, ReceivedRecord, RecordHeader } from '../message.ts';
+import { findEmptyDeadLetterError } from './findEmptyDeadLetterError.ts';
 import {
   isFrameworkFailureHeader,
   listFailureHeaders,
@@ -83,7 +84,9 @@ export function hasErrorHeaders({ headers }: Pick<DeadLetter, 'headers'>): boole
  * the retry headers.
  */
 export function toRedeliveryMessage({ key, value, headers }: DeadLetter, keepsError: boolean): MessageToSend {
-  const removed = new Set(keepsError ? [] : listFailureHeaders(headers));
+  // The pipeline rejects an empty dead letter, which it recognizes by its headers.
+  const isEmpty = findEmptyDeadLetterError({ key, value, headers }) !== undefined;
+  const removed = new Set(keepsError || isEmpty ? [] : listFailureHeaders(headers));
   const retained = headers.filter((header) => !removed.has(header));
   return { key: key ?? undefined, value, headers: retained };
 }

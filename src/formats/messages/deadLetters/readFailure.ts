@@ -10,6 +10,8 @@ export interface FailureOrigin {
   readonly timestamp: number | undefined;
 }
 
+/** The prefix of the headers that a broker writes for a share group (KIP-1191). */
+export const shareGroupPrefix = '__dlq.errors.';
 /** Followed by `topic`, `partition`, `offset` or `timestamp`. */
 const originPrefixes = [
   'kafka_dlt-original-', // Spring Kafka
@@ -17,6 +19,7 @@ const originPrefixes = [
   'x-original-', // Spring Cloud Stream
   '__connect.errors.', // Kafka Connect
   '__streams.errors.', // Kafka Streams (KIP-1034)
+  shareGroupPrefix,
   'dead-letter-', // SmallRye, as in Quarkus
 ];
 export const originalTopicHeaders: ReadonlySet<string> = new Set(
@@ -43,10 +46,10 @@ const headerNames = {
   ),
   message: matchNames(
     `${springException}-message`,
-    '__(?:connect|streams).errors.(?:exception.)?message',
+    '__(?:connect|streams|dlq).errors.(?:exception.)?message',
     'dead-letter-reason',
   ),
-  group: matchNames('kafka_dlt-original-consumer-group'),
+  group: matchNames('kafka_dlt-original-consumer-group', `${shareGroupPrefix}group`),
   /** The names that applications without a framework choose. */
   custom:
     /^(?:x[._-])?(?:dl[qt][._-]?)?(?:(?:error|exception|failure)(?:[._-]?(?:message|reason))?|reason)$/i,

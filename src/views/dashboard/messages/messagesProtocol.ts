@@ -323,6 +323,7 @@ export type MessagesActionResult =
   | { readonly kind: 'gone' }
   | { readonly kind: 'unfilterable' }
   | { readonly kind: 'untraceable' }
+  | { readonly kind: 'notResendable'; readonly message: string }
   | { readonly kind: 'exporting'; readonly done: number; readonly total: number }
   /** `fraction` is the searched part of the messages, from 0 to 1. */
   | { readonly kind: 'exportingMatches'; readonly count: number; readonly fraction: number }

@@ -6,6 +6,7 @@ import { fetchTopicLimits } from '../../../client/produce/stages/topicLimits.ts'
 import type { ProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import { decodeLosslessText, formatHex } from '../../../formats/messages/bytes.ts';
 import { isRetryHeader } from '../../../formats/messages/deadLetters/deadLetter.ts';
+import { findEmptyDeadLetterError } from '../../../formats/messages/deadLetters/findEmptyDeadLetterError.ts';
 import { listFailureHeaders } from '../../../formats/messages/deadLetters/readFailure.ts';
 import { decodedText } from '../../../formats/messages/decoded.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
@@ -96,6 +97,8 @@ export class RecordActions {
   /** A dead letter gets its original topic as the target, and loses the headers about its failure. */
   async #resend(record: StoredRecord | undefined, deadLetters: DeadLetters): Promise<void> {
     if (record === undefined) return this.reportEvicted();
+    const message = findEmptyDeadLetterError(record)?.localize(this.#deps.formSchemas.l10n);
+    if (message !== undefined) return this.#report({ kind: 'notResendable', message });
     let text = toEditableText(record, await this.#decoder.inspect(record));
     const topic = deadLetters.findTarget(record);
     if (topic !== undefined) {

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { withEnvelopeHeaders } from '../../../../../src/formats/messages/deadLetters/failureEnvelope.ts';
 import {
+  readFailedGroup,
   readFailureOrigin,
   readFailureReason,
 } from '../../../../../src/formats/messages/deadLetters/readFailure.ts';
@@ -24,7 +25,7 @@ describe('readFailureOrigin', () => {
     };
     for (const prefix of ['kafka_dlt-original-', 'kafka_original-', 'x-original-'])
       assert.deepEqual(readFailureOrigin('failed', toHeaders(prefix, binary)), expected);
-    for (const prefix of ['__connect.errors.', '__streams.errors.', 'dead-letter-'])
+    for (const prefix of ['__connect.errors.', '__streams.errors.', '__dlq.errors.', 'dead-letter-'])
       assert.deepEqual(
         readFailureOrigin('failed', toHeaders(prefix, { topic: 'pots', partition: '2', offset: '49' })),
         expected,
@@ -87,5 +88,16 @@ describe('withEnvelopeHeaders', () => {
 
   it('ignores a plain copy and malformed JSON', () => {
     for (const json of ['{"potId":7,"error":"ordinary data"}', '{"error":']) assert.deepEqual(read(json), []);
+  });
+});
+
+describe("a share group's dead letter", () => {
+  it('has a group and a reason', () => {
+    const headers = toHeaders('__dlq.errors.', {
+      group: 'kiln',
+      'delivery.count': '5',
+      message: 'Rejected.',
+    });
+    assert.deepEqual([readFailedGroup(headers), readFailureReason(headers)], ['kiln', 'Rejected.']);
   });
 });

@@ -148,6 +148,25 @@ describe('sending dead letters back', () => {
 
   const arrived = () => sent.map((item) => `${item.topic} ${item.key}`);
 
+  it("sends a share group's dead letter back only if it has a key or a value", async () => {
+    const position = { '__dlq.errors.topic': 'orders', '__dlq.errors.partition': '0' };
+    const letter = (offset: number) =>
+      record(offset, { topic, headers: { ...position, '__dlq.errors.offset': '41' } });
+    await cluster.add([
+      { ...letter(5), key: null, value: null },
+      { ...letter(6), value: null },
+    ]);
+    await clock.advance(150);
+    const reason = /no key and no value.* topic orders, partition 0, offset 41/;
+    await sendBack(5);
+    assert.match(outcomes?.[0]?.failure?.message ?? '', reason);
+    await session.receive({ type: 'resendRecord', position: { topic, partition: 0, offset: 5 } });
+    assert.match(JSON.stringify(posted.findLast(({ type }) => type === 'recordsResult')), reason);
+    assert.deepEqual([sent, markedOffsets(), posted.filter(({ type }) => type === 'draft')], [[], [], []]);
+    await sendBack(6);
+    assert.deepEqual([arrived(), sent[0]?.headers], [['orders order-6'], []]);
+  });
+
   it('confirms the count per topic, skips messages without a target, and marks sent ones', async () => {
     await sendBack();
     assert.deepEqual(plans, [
