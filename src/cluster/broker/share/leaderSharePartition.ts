@@ -29,6 +29,8 @@ export interface LeaderSharePartitionHost {
   readonly purgatory: Purgatory;
   readonly states: ShareStateClient;
   getConfigs(groupId: string): ShareGroupConfigs;
+  /** Returns `latest`, `earliest` or a value such as `by_duration:PT1H`. */
+  getAutoOffsetReset(groupId: string): string;
   createDeadLetterWriter(source: DeadLetterSource): DeadLetterWriter;
 }
 
@@ -108,7 +110,7 @@ export class LeaderSharePartition {
         const { stateEpoch, stateBatches, startOffset: storedOffset } = response;
         const startOffset =
           storedOffset === -1
-            ? startingOffset(this.partition, this.configs.autoOffsetReset, timers.now)
+            ? startingOffset(this.partition, this.#host.getAutoOffsetReset(this.groupId), timers.now)
             : storedOffset;
         this.#sharePartition = new SharePartition({ stateEpoch, startOffset, stateBatches });
         this.#deadLetters.start();

@@ -1,6 +1,6 @@
 /**
- * The share group configs that partition leaders use. Group overrides take precedence over the broker's
- * values.
+ * The share group configs that partition leaders use for each request. Group overrides take precedence over
+ * the broker's values.
  */
 
 import type { BrokerConfigs } from '../config/configs.ts';
@@ -9,8 +9,6 @@ import type { MetadataImage } from '../controller/metadataImage.ts';
 import type { DeliveryLimits } from './inFlightRun.ts';
 
 export interface ShareGroupConfigs extends DeliveryLimits {
-  /** `share.auto.offset.reset`: `latest`, `earliest` or `by_duration:PT1H`. */
-  readonly autoOffsetReset: string;
   readonly readsCommitted: boolean;
 }
 
@@ -25,7 +23,6 @@ export function shareGroupConfigs(
     maxRecordLocks: Number(value('share.partition.max.record.locks')),
     canRenew: value('share.renew.acknowledge.enable') === 'true',
     hasDeadLetterTopic: value('errors.deadletterqueue.topic.name') !== '',
-    autoOffsetReset: value('share.auto.offset.reset'),
     readsCommitted: value('share.isolation.level') === 'read_committed',
   };
 }

@@ -1,5 +1,6 @@
 /** Manages the share partitions that this broker leads and the share sessions of their members. */
 
+import { resolveGroupConfig } from '../config/resolveGroupConfig.ts';
 import type { ClientHold } from '../hold/clientHold.ts';
 import { partitionKey } from '../partitionKey.ts';
 import type { Peers } from '../peers.ts';
@@ -30,6 +31,7 @@ export class SharePartitionManager {
       purgatory,
       states,
       getConfigs: (groupId) => shareGroupConfigs(host, groupId),
+      getAutoOffsetReset: (groupId) => resolveGroupConfig(host, groupId, 'share.auto.offset.reset') ?? '',
       createDeadLetterWriter: (source) => new DeadLetterWriter(host, peers, source),
     };
   }
