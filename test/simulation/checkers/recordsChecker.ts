@@ -109,7 +109,8 @@ export class RecordsChecker {
       if (this.#inspector.isCompacted(topic.name)) continue;
       topic.partitions.forEach((registration, partition) => {
         this.#checkReplicasIdentical(topic.name, partition, registration.replicas);
-        if (!topic.name.startsWith('__')) this.#checkOrder(topic.name, partition, registration.leader);
+        // Dead letters are in the order of their failures, and may repeat.
+        if (!/^(?:__|dlq\.)/.test(topic.name)) this.#checkOrder(topic.name, partition, registration.leader);
       });
     }
     this.removals.checkFinalState();
