@@ -81,7 +81,7 @@ export async function readEditedDeclarations(): Promise<(LoadedClusterFile & Fil
  * Returns the declarations of the edited file. They are empty without a file.
  * @throws {Error} if an entry of the topic is invalid
  */
-export async function readEditedFile(topic = ''): Promise<ClusterFile> {
+export async function readEditedFile(topic: string): Promise<ClusterFile> {
   const file = await readEditedDeclarations();
   return file === undefined ? {} : requireValidEntries(file, topic, vscode.l10n);
 }

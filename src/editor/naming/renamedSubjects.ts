@@ -10,7 +10,7 @@ import type { ClusterDataPaths } from '../../services/clusters/embedded/dataPath
 import { mayHaveMessages } from '../../services/clusters/embedded/savedData.ts';
 import { listRenamedSubjects } from '../../services/rename/declaredSubjects.ts';
 import type { RenameEdit } from '../../services/rename/renamePlan.ts';
-import { readEditedFile } from '../clusters/projectFile.ts';
+import { readEditedDeclarations } from '../clusters/projectFile.ts';
 import { readOnlyReason } from '../commands/checkWritable.ts';
 import { embeddedId } from '../commands/clusterConnection.ts';
 import type { CommandCluster, CommandConnection } from '../commands/commandCluster.ts';
@@ -105,6 +105,7 @@ async function confirmCopies(
 
 /** Returns the subjects that Apply registers after the rename. It registers none of a file with errors. */
 async function listDeclared(edits: readonly RenameEdit[]): Promise<readonly string[]> {
-  const file = await readEditedFile().catch(() => undefined);
-  return [...Object.keys(file?.schemas ?? {}), ...listRenamedSubjects(edits)];
+  const file = await readEditedDeclarations();
+  const schemas = file?.isValid ? file.content.schemas : undefined;
+  return [...Object.keys(schemas ?? {}), ...listRenamedSubjects(edits)];
 }
