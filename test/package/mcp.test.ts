@@ -147,7 +147,7 @@ describe('eddy mcp', () => {
     );
     const sizeBytes = Buffer.byteLength(JSON.stringify(tools));
     assert.ok(sizeBytes < 13_000, `${sizeBytes} bytes`);
-    assert.match(await mcp.fail('cluster', { action: 'stop' }), /"start"\|"status"\|"reset"/);
+    assert.match(await mcp.fail('cluster', { action: 'stop' }), /"start"\|"status"\|"apply"\|"reset"/);
     assert.match(await mcp.fail('diagnose', { cluster: 'production' }), /Use one of: embedded\./);
     assert.equal((await mcp.call('cluster', { action: 'status' })).state, 'stopped');
   });
