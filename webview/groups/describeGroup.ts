@@ -81,13 +81,13 @@ function describeRemovedMessages(
   return l10n.t('Messages removed from {0} before they were read: {1}.', source, count);
 }
 
-/** Names the message's topic unless the picker does. */
+/** Names the partition, because the preceding note can count several. The picker can name the topic. */
 export function describeMessageLink(
-  { topic, offset }: NonNullable<GroupTopicSnapshot['message']>,
+  { topic, partition, offset }: NonNullable<GroupTopicSnapshot['message']>,
   shownTopic: string,
 ): string {
-  if (topic === shownTopic) return l10n.t('Show the message at offset {0}', offset);
-  return l10n.t('Show the message at offset {0} of {1}', offset, topic);
+  if (topic === shownTopic) return l10n.t('Show offset {0} of partition {1}', offset, partition);
+  return l10n.t('Show offset {0} of {1}, partition {2}', offset, topic, partition);
 }
 
 export function describeLag(

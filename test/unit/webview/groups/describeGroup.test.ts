@@ -69,11 +69,11 @@ describe('describeGroup', () => {
     assert.equal(format({ topicRows: [old], topic: old.topic }), '');
   });
 
-  it('names the topic of a linked message unless that topic is selected', () => {
-    const message = { topic: 'refunds', partition: 0, offset: 9 };
-    assert.equal(describeMessageLink(message, 'refunds'), 'Show the message at offset 9');
+  it('names the partition of a linked message, and its topic unless that topic is selected', () => {
+    const message = { topic: 'refunds', partition: 2, offset: 9 };
+    assert.equal(describeMessageLink(message, 'refunds'), 'Show offset 9 of partition 2');
     for (const shownTopic of ['', 'orders'])
-      assert.equal(describeMessageLink(message, shownTopic), 'Show the message at offset 9 of refunds');
+      assert.equal(describeMessageLink(message, shownTopic), 'Show offset 9 of refunds, partition 2');
   });
 
   it('explains removed messages and a commit beyond the end', () => {
