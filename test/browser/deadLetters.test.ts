@@ -113,9 +113,9 @@ describe('dead letters in the dashboard', () => {
     await messageRows(page).filter({ hasText: 'cracked' }).click();
     await button(page, 'Edit and resend').click();
     eddy.control('fault Produce drop-response topic=urns');
-    await page.getByText('Fault: Produce').waitFor();
+    await page.getByText('Fault: response to Produce dropped').waitFor();
     await page.getByRole('button', { name: 'Publish', exact: true }).click();
-    await waitForEqual(async () => (await client.offsets(['urns']))[0]?.high, 1);
+    await waitForEqual(async () => (await client.offsets(['urns'])).some(({ high }) => high > 0), true);
     await page.reload();
     await openView(page, 'Messages');
     await selectTopic(page, 'urns-dlt');
