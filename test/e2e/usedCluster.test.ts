@@ -52,6 +52,12 @@ describe('a used cluster in the editor', function () {
     });
   }
 
+  it('shows that the offsets of the stopped group have no time limit', async () => {
+    await dashboardFrame(workbench.page)
+      .getByText('Committed offsets are kept for an unlimited time')
+      .waitFor();
+  });
+
   // @checks eddy.group.deleteTemporary
   it('folds the temporary groups in the picker, and deletes them from their row', async () => {
     const { page } = workbench;

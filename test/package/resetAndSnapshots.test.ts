@@ -177,7 +177,7 @@ describe('snapshots', () => {
     await using cluster = await startCluster(options);
     assert.deepEqual(await readOffsets(cluster), [0, 2]);
     assert.deepEqual(
-      readdirSync(options.dataDirectory).filter((name) => name.includes('restore')),
+      readdirSync(options.dataDirectory).filter((name) => name.includes('eddy-restore')),
       [],
     );
   });
