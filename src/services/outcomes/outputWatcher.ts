@@ -49,8 +49,7 @@ export class OutputWatcher {
     const listTopics = (group: GroupDetail): readonly string[] => {
       const own = writers.filter((writer) => isOwnWriter(writer, group, list));
       const topics = new Set(own.flatMap(({ topic }) => topic ?? []));
-      // Kafka Streams names its changelog and repartition topics after its group.
-      return [...topics].filter((topic) => !isStreamsTopic(topic) || !topic.includes(group.groupId)).sort();
+      return [...topics].filter((topic) => !isStreamsTopic(topic)).sort();
     };
     return {
       writtenTopics: new Map(groups.map((group) => [group.groupId, listTopics(group)])),
