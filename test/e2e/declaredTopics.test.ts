@@ -141,22 +141,6 @@ describe('a project with a cluster file', function () {
     await runCommand(page, 'View: Close All Editors');
   });
 
-  it('stops only the topic whose entry has a typo, and opens the line', async () => {
-    const { page } = editor;
-    const valid = JSON.stringify(content, undefined, 2);
-    editor.writeFile(clusterFilePath, valid.replace(`"${parcel}": {`, `"${parcel}": { "partitons": 2,`));
-    editor.writeFile('typo.kafka', `${toBlock(stock)}\n###\n\n${toBlock(parcel)}`);
-    await openFile(page, 'typo.kafka');
-    await lens('Publish message').first().click();
-    await lens('offset').waitFor();
-    await lens('Publish message').last().click();
-    await toast('Correct line').waitFor();
-    await page.locator('.view-line:visible', { hasText: 'partitons' }).waitFor();
-    assert.equal((await new RawClient(editor.port).read(parcel)).length, 1);
-    editor.writeFile(clusterFilePath, valid);
-    await runCommand(page, 'View: Close All Editors');
-  });
-
   it('names the setting that overrides the port of the file', async () => {
     change({ port: editor.port + 1 });
     await openFile(editor.page, 'cluster.json');
@@ -173,6 +157,23 @@ describe('a project with a cluster file', function () {
     assert.match(await closeDialog(page, 'Delete Data and Apply'), /set brokers: 1 -> 2/);
     await page.getByRole('button', { name: '2 of 2 brokers running' }).waitFor();
     await lens('No pending changes').waitFor();
+  });
+
+  it('stops only the topic whose entry has a typo, and opens the line', async () => {
+    const { page } = editor;
+    const valid = JSON.stringify(content, undefined, 2);
+    editor.writeFile(clusterFilePath, valid.replace(`"${parcel}": {`, `"${parcel}": { "partitons": 2,`));
+    editor.writeFile('typo.kafka', `${toBlock(stock)}\n###\n\n${toBlock(parcel)}`);
+    await openFile(page, 'typo.kafka');
+    await lens('Publish message').first().click();
+    await lens('offset').waitFor();
+    await lens('Publish message').last().click();
+    await toast('Correct line').waitFor();
+    await page.locator('.view-line:visible', { hasText: 'partitons' }).waitFor();
+    const [offsets] = await editor.withAdmin((admin) => admin.fetchTopicOffsets(parcel));
+    assert.equal(offsets?.high, '0');
+    editor.writeFile(clusterFilePath, valid);
+    await runCommand(page, 'View: Close All Editors');
   });
 
   it('names the setting that overrides the port of an imported Compose file', async () => {
