@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
 import { englishFormatter } from '../../../../src/base/formattingLocalizer.ts';
 import { processZones } from '../../../../src/base/time/timeZone.ts';
 import { getDenialMemory } from '../../../../src/client/connection/denialMemory.ts';
@@ -23,6 +24,7 @@ import { DashboardViewState } from '../../../../src/views/dashboard/dashboardVie
 import { PracticePool } from '../../../../src/views/dashboard/groups/practicePool.ts';
 import { SendFollower } from '../../../../src/views/dashboard/progress/sendFollower.ts';
 import { PublishHistory } from '../../../../src/views/dashboard/publish/publishHistory.ts';
+import { getSourceId } from '../../../../src/views/dashboard/publish/sentMarks.ts';
 import { createDeferred } from '../../deferred.ts';
 import { countingFunctions } from '../../formats/kafkaFile/countingFunctions.ts';
 import { FakeCluster } from './fakeCluster.ts';
@@ -79,6 +81,7 @@ describe('DashboardSession', () => {
   let activities: Activities;
   /** The content of the large value store. */
   let storedValue: string;
+  let updateState: (key: string) => Promise<void>;
   let templatesLoaded: Promise<void>;
   let abortTransaction: (transactionalId: string) => Promise<void>;
 
@@ -96,6 +99,7 @@ describe('DashboardSession', () => {
     clock = 1_000_000;
     activities = new Activities();
     storedValue = '';
+    updateState = async () => {};
     creationError = undefined;
     [clipboard, ticks] = ['', []];
     templatesLoaded = Promise.resolve();
@@ -201,7 +205,7 @@ describe('DashboardSession', () => {
       showMessageDiff: async () => {},
       chooseExport: async () => undefined,
       sendBackDialogs: noDialogs,
-      workspaceState: { get: () => undefined, update: async () => undefined },
+      workspaceState: { get: () => undefined, update: (key) => updateState(key) },
       pickFilter: async () => undefined,
       traceDialogs,
       pickColumn: async () => undefined,
@@ -407,6 +411,20 @@ describe('DashboardSession', () => {
     await send({ type: 'publish', id: 'one', draft: { ...draft, topic: 'shipped' }, setsUp: true });
     assert.equal(cluster.topics.has('shipped'), false);
     assert.equal(last('draftProblems').problems[0]?.message, 'No message was published. The team says no.');
+  });
+
+  it("stores the mark of a draft's dead letter before it publishes the draft", async () => {
+    await openPage();
+    const sourceId = getSourceId(await cluster.connection.service.metadata(), 'failed');
+    const deadLetter = { sourceId, topic: 'failed', partition: 0, offset: 4, timestamp: 1, target: topic };
+    let endOffsetsAtMark: unknown;
+    updateState = async (key) => {
+      await setImmediate();
+      if (key === 'eddy.messages.sentBack') endOffsetsAtMark = structuredClone(cluster.topics.get(topic));
+    };
+    await send({ type: 'publish', id: 'one', draft: { ...draft, deadLetter } });
+    assert.deepEqual(endOffsetsAtMark, [10, 20, 30]);
+    assert.deepEqual(cluster.topics.get(topic), [20, 30, 40]);
   });
 
   it('publishes copies and keeps the history for the next page', async () => {
