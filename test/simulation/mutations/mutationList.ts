@@ -390,6 +390,11 @@ const storage: readonly Mutation[] = [
     file: 'cluster/broker/controller/brokerChanges.ts',
     find: 'const wasCleanShutdown = request.previousBrokerEpoch === existing?.epoch;',
     replace: 'const wasCleanShutdown = true;',
+    // The replica that lost records in a power failure is elected.
+    scenario: {
+      file: 'power-cut-loses-unsynced-records.txt',
+      symptom: /committed up to 3, in-sync 1 ends at 1/,
+    },
   },
   {
     name: 'replica stays in the ELR after an unclean shutdown',
