@@ -61,17 +61,23 @@ export const deadLetterMutations: readonly Mutation[] = [
     find: 'state: deliveryState,\n      firstBatchSize',
     replace:
       'state: deliveryState === deliveryStates.archiving ? deliveryStates.archived : deliveryState,\n      firstBatchSize',
+    scenario: {
+      file: 'share-dead-letters-full.txt',
+      symptom: /dead-letters dlq.orders-0\n +none\nleft.*\n.*\n\nconfigure/,
+    },
   },
   {
     name: 'dead letter is dropped after a temporary error',
     file: 'cluster/broker/share/deadLetterWriter.ts',
     find: 'isClusterFull || errorByCode(errorCode).retriable',
     replace: 'isClusterFull',
+    scenario: { file: 'share-dead-letters-unreplicated.txt', symptom: /dead-letters dlq.orders-0\n +none/ },
   },
   {
     name: 'dead letter counts as written before it is replicated',
     file: 'cluster/broker/share/deadLetterWriter.ts',
     find: 'acks: -1',
     replace: 'acks: 1',
+    scenario: { file: 'share-dead-letters-unreplicated.txt', symptom: /dead-letters dlq.orders-0\n +none/ },
   },
 ].map((mutation) => ({ ...mutation, extras: { deadLetters: true } }));
