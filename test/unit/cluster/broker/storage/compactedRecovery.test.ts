@@ -112,8 +112,14 @@ describe('recovery of a compacted log', () => {
     assert.deepEqual(readKeyedRecords(log), ['1 j:2', '3 i:4', '4 h:5', '5 g:6']);
     log.truncateTo(3);
     assert.deepEqual(offsetRange(log), { start: 0, end: 3 });
-    const recovered = recoverLog('t-0', files(), new RecordedStorage().withPrefix(''), { isCompacted: true });
-    assert.deepEqual([recovered.logEndOffset, recovered.formerEndOffset], [2, 3]);
+    const repairs = new RecordedStorage(new Map([...files()].map(([path, file]) => [`t-0/${path}`, file])));
+    const recoverEnds = (): readonly number[] => {
+      const stored = filesUnder(repairs.files(), 't-0/');
+      const recovered = recoverLog('t-0', stored, repairs.withPrefix(''), { isCompacted: true });
+      return [recovered.logEndOffset, recovered.formerEndOffset];
+    };
+    assert.deepEqual(recoverEnds(), [2, 3]);
+    assert.deepEqual(recoverEnds(), [2, 0]);
     appendKeyed(log, keyedBatch('k:7'));
     assert.deepEqual(readKeyedRecords(reopen()), ['1 j:2', '3 k:7']);
     assert.deepEqual(offsetRange(reopen()), offsetRange(log));
