@@ -378,6 +378,22 @@ for (const hasRegistry of [true, false])
       assert.equal(await exists('absent'), false);
     });
 
+    for (const missing of ['topic', 'subject'])
+      it(`sends nothing if the check of a missing ${missing} fails`, async () => {
+        const topic = `unchecked-${missing}`;
+        if (missing === 'subject') await createTopic(topic);
+        writeClusterFile(missing === 'subject' ? toSchemas(topic) : `{"topics":{"${topic}":{}}}`);
+        const input = toInput(topic, '{"id":1}', true);
+        const control = await client.eddy();
+        for (const times of ['2', '6', '10']) {
+          await runEddy(input, 'fault', 'Metadata', 'disconnect', times);
+          const output = await publishWays.commandLine.publish(input);
+          await control?.request({ type: 'healAll' }, 'done');
+          assert.doesNotMatch(output, /1 message sent/);
+        }
+        assert.equal(await exists(topic), missing === 'subject');
+      });
+
     it("applies another project's file only if it has the port of the cluster", async () => {
       const other = join(folder, 'other');
       mkdirSync(join(other, '.eddy'), { recursive: true });

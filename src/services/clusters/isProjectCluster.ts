@@ -3,31 +3,38 @@ import { realpath } from 'node:fs/promises';
 import { isLoopbackHost } from '../../client/auth/tokenEndpoint.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { parseBrokerAddress } from '../../client/connection/connectionPool.ts';
+import { toKafkaError } from '../../client/errors.ts';
 import type { LoadedClusterFile } from '../project/loadClusterFile.ts';
 import { defaultPort } from '../project/mergeServerOptions.ts';
 import { readEddyConfigs } from './embedded/probe.ts';
 
-/** Returns true for a local Eddy cluster that was started from the file, or listens on its port. */
+/**
+ * Returns true for a local Eddy cluster that was started from the file, or listens on its port.
+ * @throws {KafkaError} if an Eddy cluster responds, but a request for its identity fails
+ */
 export async function isProjectCluster(
   service: ClusterService,
   { path, content }: LoadedClusterFile,
 ): Promise<boolean> {
-  const { bootstrapServers } = service.profile;
-  if (!bootstrapServers.every((server) => isLoopbackHost(parseBrokerAddress(server).host))) return false;
+  // Publishing reports an unreachable cluster.
+  const control = hasLoopbackAddress(service) ? await service.eddy().catch(() => undefined) : undefined;
+  if (control === undefined) return false;
   try {
-    const control = await service.eddy();
-    if (control === undefined) return false;
     const { brokers } = await service.metadata([]);
     if (!(await readEddyConfigs(service, brokers)).isLocalEddy) return false;
     const port = content.port ?? defaultPort;
     if (brokers.some((broker) => broker.port === port)) return true;
     const { nodes, origin } = await control.request({ type: 'status' }, 'status');
     if (nodes.some((node) => node.port === port)) return true;
-    return (
-      origin?.clusterFile !== undefined && (await realpath(origin.clusterFile)) === (await realpath(path))
-    );
-  } catch {
-    // Publishing reports an unreachable cluster, and does not need the permission for the status.
-    return false;
+    const resolve = (file: string) => realpath(file).catch(() => file);
+    return origin?.clusterFile !== undefined && (await resolve(origin.clusterFile)) === (await resolve(path));
+  } catch (error) {
+    // Publishing does not need the permission for the status.
+    if (toKafkaError(error).name === 'CLUSTER_AUTHORIZATION_FAILED') return false;
+    throw error;
   }
+}
+
+export function hasLoopbackAddress({ profile }: ClusterService): boolean {
+  return profile.bootstrapServers.every((server) => isLoopbackHost(parseBrokerAddress(server).host));
 }

@@ -30,7 +30,7 @@ export interface GuardedProject {
   revealProblem?(file: DeclaringFile, problem: FileProblemLine): void;
 }
 
-/** A cluster that does not respond causes no conflict, because publishing reports it. */
+/** A failed request of a check is a conflict too, because the producer's retries can outlast the failure. */
 export class ClusterFileGuard implements ProjectGuard {
   readonly #project: GuardedProject;
 
@@ -43,13 +43,26 @@ export class ClusterFileGuard implements ProjectGuard {
     const file = await this.#project.readFile(l10n);
     if (file === undefined) return undefined;
     const problem = file.problemsByTopic?.get(topic);
-    if (problem !== undefined) return await this.#reportProblem(file, problem, target);
-    if (!Object.hasOwn(file.content.topics ?? {}, topic)) return undefined;
-    if (!(await this.#isMissing(topic).catch(() => false))) return undefined;
-    // Applying the file would create the topic, but the next message would still need a registry.
-    const needsRegistry = this.#project.apply === undefined && listSubjects(file, topic).length > 0;
-    const reason = l10n.t('{0} declares the topic {1}, which does not exist yet.', clusterFilePath, topic);
-    return await this.#reportMissing(file, reason, needsRegistry, target, (again) => this.checkTopic(again));
+    try {
+      if (problem !== undefined) return await this.#reportProblem(file, problem, target);
+      if (!Object.hasOwn(file.content.topics ?? {}, topic) || !(await this.#isMissing(topic)))
+        return undefined;
+      // Applying the file would create the topic, but the next message would still need a registry.
+      const needsRegistry = this.#project.apply === undefined && listSubjects(file, topic).length > 0;
+      const reason = l10n.t('{0} declares the topic {1}, which does not exist yet.', clusterFilePath, topic);
+      return await this.#reportMissing(file, reason, needsRegistry, target, (again) =>
+        this.checkTopic(again),
+      );
+    } catch (error) {
+      if (!(await this.#mayBeProjectCluster(file))) return undefined;
+      const text = l10n.t(
+        'Cannot compare the topic {0} with {1}. {2}',
+        topic,
+        clusterFilePath,
+        errorMessage(error),
+      );
+      return { code: 'notApplied', text, remedies: [] };
+    }
   }
 
   async checkSubject(
@@ -78,7 +91,7 @@ export class ClusterFileGuard implements ProjectGuard {
       const conflict = await this.#reportProblem(file, file.fatalProblem, target);
       return conflict && { ...conflict, remedies: listOverrides(side) };
     } catch (error) {
-      if (!(await this.#project.isProjectCluster(file))) return undefined;
+      if (!(await this.#mayBeProjectCluster(file))) return undefined;
       return { code: 'registryFailure', text: errorMessage(error), remedies: listOverrides(side) };
     }
   }
@@ -88,7 +101,7 @@ export class ClusterFileGuard implements ProjectGuard {
     const file = await this.#project.readFile(l10n);
     const subjects = file === undefined ? [] : listSubjects(file, topic);
     if (file === undefined || subjects.length === 0) return error;
-    if (!(await this.#project.isProjectCluster(file))) return error;
+    if (!(await this.#project.isProjectCluster(file).catch(() => false))) return error;
     const { planSchemas } = await import('./planSchemas.ts');
     const plans = await planSchemas(file, this.#project.getCluster().registry, l10n).catch(() => []);
     for (const change of plans.flatMap(({ changes }) => changes)) {
@@ -124,6 +137,10 @@ export class ClusterFileGuard implements ProjectGuard {
     if (!(await this.#project.isProjectCluster(file))) return undefined;
     if (allowsFix) this.#project.revealProblem?.(file, problem);
     return { code: 'invalidClusterFile', text: describeFileProblem(problem, l10n), remedies: [] };
+  }
+
+  #mayBeProjectCluster(file: DeclaringFile): Promise<boolean> {
+    return this.#project.isProjectCluster(file).catch(() => true);
   }
 
   async #isMissing(topic: string): Promise<boolean> {
