@@ -141,7 +141,7 @@ export class RecordActions {
   async #statePlainText(text: ProducerText): Promise<ProducerText> {
     const { service, registry } = this.#frame.connection ?? {};
     const { formSchemas } = this.#deps;
-    const current = await formSchemas.openTopic({ service, registry, topic: text.topic });
+    const current = await formSchemas.openTopic({ service, registry, topic: text.topic, isPreview: true });
     const emptied = await formSchemas.openTopic({ registry, topic: text.topic });
     const getFormat = async (side: RecordSide, isNull: boolean): Promise<string> => {
       const format = text[`${side}Format`];

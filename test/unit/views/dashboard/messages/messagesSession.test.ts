@@ -61,7 +61,14 @@ describe('MessagesSession', () => {
     session = new MessagesSession(frame, {
       shown: new DashboardViewState(),
       zones: processZones,
-      formSchemas: formSchemas(),
+      formSchemas: {
+        ...formSchemas(),
+        openTopic(target) {
+          // The check against the cluster file would prompt for Apply, although nothing is published.
+          assert.ok(target.isPreview || target.service === undefined);
+          return formSchemas().openTopic(target);
+        },
+      },
       copyText: async (text) => void copied.push(text),
       topicSchemas: {
         ...noSchemas,
