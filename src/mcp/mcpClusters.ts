@@ -1,5 +1,6 @@
 /** Resolves cluster names to connections. It joins the editor's cluster, or starts one for this server. */
 
+import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { TaskQueue } from '../base/async/taskQueue.ts';
@@ -9,6 +10,7 @@ import type { ClusterProfile, ClusterSecurity } from '../client/model.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
 import { createFolderGuard } from '../services/clusters/folderGuard.ts';
 import { getFolderIndex } from '../services/lint/folderIndexes.ts';
+import { clusterFilePath } from '../services/project/clusterFile.ts';
 import { serversVariable } from '../services/project/clusterVariables.ts';
 import { type EditorCluster, findEditorCluster } from '../services/project/editorCluster.ts';
 import {
@@ -163,13 +165,14 @@ export class McpClusters {
     const handle = this.#connect(
       { ...profile, ...(url !== undefined && { schemaRegistry: { url } }) },
       owner,
+      address.clusterFile,
     );
     await this.#embedded?.close();
     this.#embedded = { ...handle, owner, address, close: () => handle.service.close().finally(stop) };
     return this.#embedded;
   }
 
-  #connect(profile: ClusterProfile, owner: EmbeddedCluster['owner']): ClusterHandle {
+  #connect(profile: ClusterProfile, owner: EmbeddedCluster['owner'], clusterFile?: string): ClusterHandle {
     const { name, schemaRegistry } = profile;
     const { readOnlyReason } = this.#sources;
     const readOnly = profile.readOnly === true || readOnlyReason !== undefined;
@@ -177,11 +180,16 @@ export class McpClusters {
     const reason =
       readOnlyReason ??
       `The cluster "${name}" is read-only. Use the embedded cluster. Only the user can allow changes, with --allow-writes in the server's configuration.`;
+    const { root } = this.#sources;
+    // The editor applies only its workspace's file, and not that of a parent folder or an inner worktree.
+    const editorFile = clusterFile ?? resolve(root, clusterFilePath);
+    const getOwner = ({ path }: LoadedClusterFile) =>
+      owner === 'editor' && path !== editorFile ? 'user' : owner;
     const projectGuard = createFolderGuard({
-      folder: this.#sources.root,
-      isOwn: owner !== 'user',
+      folder: root,
+      isOwn: (file) => getOwner(file) !== 'user',
       getCluster: () => ({ service, registry }),
-      describeApply: () => describeApply(owner, profile),
+      describeApply: (_l10n, file) => describeApply(getOwner(file), profile),
       registryAdvice: describeNoRegistry(owner),
     });
     const service: ClusterClient = new ClusterClient({

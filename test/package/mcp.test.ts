@@ -127,6 +127,16 @@ describe('eddy mcp', () => {
 
   after(() => rm(parent, { recursive: true }));
 
+  it("publishes to the editor's cluster despite a cluster file that the editor does not use", async () => {
+    const outer = await createWorkspace({
+      '.eddy/cluster.json': { topics: { invoices: {} } },
+      'service/README.md': '',
+    });
+    const folder = join(outer, 'service');
+    await startEditor(folder);
+    await (await open(folder)).call('publish', { topic: 'invoices', messages: [{ value: 'a' }] });
+  });
+
   it('starts a cluster, publishes, waits for a reply and diagnoses a consumer in each protocol version', async () => {
     const versions = selectCases(['2026-07-28', '2025-11-25', '2025-06-18', '2025-03-26']);
     await Promise.all(versions.map(runWorkflow));

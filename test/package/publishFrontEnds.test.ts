@@ -2,17 +2,22 @@
 // @slow
 
 import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
 import { partitionForKey } from '../../src/client/produce/send/partitioner.ts';
+import { findOwnRegistry } from '../../src/services/clusters/embedded/probe.ts';
 import { eventually } from '../conformance/support.ts';
 import { useFolderFixture } from '../integration/cli/ui/folderFixture.ts';
-import { connectMcp, type McpSession } from './mcpClient.ts';
+import { cliPath, connectMcp, type McpSession } from './mcpClient.ts';
 import {
   type InputMessage,
   publishWays,
@@ -394,6 +399,27 @@ for (const hasRegistry of [true, false])
         assert.equal(await exists(topic), missing === 'subject');
       });
 
+    it('ignores the file in a temporary cluster of run --no-file, also on its port', async () => {
+      const probe = createServer().listen(0, '127.0.0.1');
+      await once(probe, 'listening');
+      const { port } = probe.address() as AddressInfo;
+      await once(probe.close(), 'close');
+      writeClusterFile(JSON.stringify({ port, topics: { ignored: {} } }));
+      const path = writeKafkaFile(toInput('ignored', 'a'));
+      const args = [cliPath, 'run', path, '--no-file', '--brokers', '1', '--port', String(port)];
+      await promisify(execFile)(process.execPath, args, { cwd: folder });
+    });
+
+    it('names the selected registry in the command to apply, without its login', async () => {
+      await createTopic('selected');
+      writeClusterFile(toSchemas('selected'));
+      const url = (await findOwnRegistry(client))?.url ?? '';
+      const input = toInput('selected', 'a');
+      const option = ['--schema-registry', url.replace('//', '//user:secret@')];
+      const output = await runEddy(input, 'run', writeKafkaFile(input), ...option);
+      assert.match(output, new RegExp(`eddy apply .* --schema-registry ${url}"`));
+    });
+
     it("applies another project's file only if it has the port of the cluster", async () => {
       const other = join(folder, 'other');
       mkdirSync(join(other, '.eddy'), { recursive: true });
@@ -438,6 +464,10 @@ for (const hasRegistry of [true, false])
       const content = { topics: { seeded: { partitions: 2 } }, seed: [writeKafkaFile(input)] };
       writeClusterFile(JSON.stringify({ ...content, ...JSON.parse(toSchemas('seeded')) }));
       assert.match(await runEddy(input, 'reset'), /declares the subject seeded-value.*eddy apply/);
+      const elsewhere = { ...input, folder: join(folder, 'elsewhere') };
+      mkdirSync(join(elsewhere.folder, '.eddy'), { recursive: true });
+      writeFileSync(join(elsewhere.folder, '.eddy/cluster.json'), '{}');
+      assert.match(await runEddy(elsewhere, 'reset'), /eddy apply .* --file /);
       assert.match(
         await mcp.fail('cluster', { action: 'reset' }),
         /declares the subject.*call cluster with action/,

@@ -41,6 +41,8 @@ export interface ClusterArguments extends ClusterSelection {
   readonly confirmsAddress?: boolean;
   /** The path of the cluster file, if an option selects it. */
   readonly file?: string | undefined;
+  /** True if the command has started its cluster without the cluster file. */
+  readonly 'no-file'?: boolean | undefined;
   /** The ID and name of the cluster. They are compared with the `-- @cluster:` lines of a `.kafka` file. */
   readonly naming?: Pick<ClusterProfile, 'id' | 'name'>;
   /** The login for a cluster that the command has started. */
@@ -111,12 +113,12 @@ export async function withCluster(
   const projectGuard = createFolderGuard({
     folder: process.cwd(),
     path: cluster.file,
-    isOwn: resolved.source === 'the editor window',
+    isOwn: () => resolved.source === 'the editor window',
     getCluster: () => ({ service, registry }),
     describeApply: (l10n) => describeApplyCommand(cluster, l10n),
   });
   const service: TerminalClient = new TerminalClient(
-    { ...profile, beforeWrite, projectGuard },
+    { ...profile, beforeWrite, projectGuard: cluster['no-file'] ? undefined : projectGuard },
     isAddressKnown ? undefined : note,
   );
   let registry: RegistryClient | undefined;
@@ -145,10 +147,15 @@ export async function withCluster(
   }
 }
 
-/** The command has the same connection options, so that it reaches the same cluster. */
-export function describeApplyCommand(selection: ClusterSelection, l10n: Localizer): string {
-  const options = (['bootstrap-servers', 'config'] as const).flatMap((name) => {
-    const value = selection[name];
+/** The command has the same options, so that it applies the same file to the same cluster and registry. */
+export function describeApplyCommand(selection: ClusterArguments, l10n: Localizer): string {
+  // The URL may contain a password.
+  const values = {
+    ...selection,
+    'schema-registry': selection['schema-registry']?.replace(/^(\w+:\/\/)?.*@/, '$1'),
+  };
+  const options = (['bootstrap-servers', 'config', 'schema-registry', 'file'] as const).flatMap((name) => {
+    const value = values[name];
     return value === undefined ? [] : [`--${name}`, quoteArgument(value)];
   });
   return l10n.t('To apply the file, run "{0}".', ['eddy apply', ...options].join(' '));

@@ -1,6 +1,7 @@
 /** The `reset` command: removes the messages of a running Eddy cluster, and runs its seed files again. */
 import { realpathSync } from 'node:fs';
 import { UsageError } from '../../base/errors.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
 import { describeKeptTopics } from '../../cluster/diagnosis/connect/describeKeptTopics.ts';
 import { type EditorCluster, findEditorCluster } from '../../services/project/editorCluster.ts';
 import {
@@ -11,7 +12,7 @@ import {
 import { type LoadedClusterFile, loadClusterFile } from '../../services/project/loadClusterFile.ts';
 import { resetCluster } from '../../services/project/resetCluster.ts';
 import { printPreview } from '../admin/subcommands.ts';
-import { parseClusterArguments } from '../common/clusterCommand.ts';
+import { describeApplyCommand, parseClusterArguments } from '../common/clusterCommand.ts';
 import { confirm } from '../common/confirm.ts';
 import { printError, writeStdout } from '../common/output.ts';
 import { resetDefinition } from '../definitions/controlDefinitions.ts';
@@ -41,7 +42,10 @@ export async function resetCommand(args: readonly string[]): Promise<number> {
     const removeMessages = () => control.request({ type: 'reset' }, 'done');
     const { bootstrapServers, security = {} } = profile;
     const target = { bootstrapServers, security, registryUrl: status.schemaRegistry?.url, log: printError };
-    const { keptTopics = [] } = await resetCluster(file, target, removeMessages);
+    const otherFile = { file: file?.path, 'bootstrap-servers': bootstrapServers.join(',') };
+    const selection = isFurtherFile || ownFile === undefined ? { ...values, ...otherFile } : values;
+    const applyAdvice = describeApplyCommand(selection, englishLocalizer);
+    const { keptTopics = [] } = await resetCluster(file, { ...target, applyAdvice }, removeMessages);
     if (keptTopics.length > 0) printError(describeKeptTopics(keptTopics));
     await writeStdout('reset\n');
     return 0;

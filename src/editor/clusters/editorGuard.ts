@@ -1,6 +1,6 @@
 /** Checks the editor's publishing against the workspace's cluster file, and offers Apply. */
 import * as vscode from 'vscode';
-import { isProjectCluster } from '../../services/clusters/isProjectCluster.ts';
+import { hasLoopbackAddress, isProjectCluster } from '../../services/clusters/isProjectCluster.ts';
 import { ClusterFileGuard, describeRegistryRestart } from '../../services/project/clusterFileGuard.ts';
 import type { CommandId } from '../../views/commands/table.ts';
 import type { ClusterConnection } from '../commands/clusterConnection.ts';
@@ -18,7 +18,8 @@ export function createEditorGuard(
   const isEmbedded = (): boolean => getCluster().service.profile.id === 'embedded';
   return new ClusterFileGuard({
     getCluster,
-    readFile: readEditedDeclarations,
+    readFile: async () =>
+      project || hasLoopbackAddress(getCluster().service) ? await readEditedDeclarations() : undefined,
     async isProjectCluster(file) {
       const { service } = getCluster();
       if (project === undefined) return await isProjectCluster(service, file);

@@ -22,7 +22,7 @@ export interface GuardedProject {
   /** Called only before a conflict is reported, because it may need requests. */
   isProjectCluster(file: DeclaringFile): Promise<boolean>;
   /** Returns a sentence on how to apply the file. */
-  describeApply(l10n: Localizer): string;
+  describeApply(l10n: Localizer, file: DeclaringFile): string;
   /** Returns why the cluster has no registry, and how to get one. Undefined if applying the file adds it. */
   describeNoRegistry(file: DeclaringFile, l10n: Localizer): string | undefined;
   /** Tries to create what is missing. Returns true if the check should be repeated. */
@@ -107,7 +107,7 @@ export class ClusterFileGuard implements ProjectGuard {
     for (const change of plans.flatMap(({ changes }) => changes)) {
       if (change.kind !== 'registerSchema' || !subjects.includes(change.subject)) continue;
       const reason = l10n.t('The current version of {0} is not registered yet.', change.file);
-      return error.withAdvice(`${reason} ${this.#project.describeApply(l10n)}`, l10n);
+      return error.withAdvice(`${reason} ${this.#project.describeApply(l10n, file)}`, l10n);
     }
     return error;
   }
@@ -126,7 +126,11 @@ export class ClusterFileGuard implements ProjectGuard {
     const obstacle = lacksRegistry ? project.describeNoRegistry(file, l10n) : undefined;
     if (obstacle === undefined && allowsFix && (await project.apply?.(reason, topic)))
       return await repeatCheck({ topic, l10n });
-    return { code: 'notApplied', text: `${reason} ${obstacle ?? project.describeApply(l10n)}`, remedies: [] };
+    return {
+      code: 'notApplied',
+      text: `${reason} ${obstacle ?? project.describeApply(l10n, file)}`,
+      remedies: [],
+    };
   }
 
   async #reportProblem(
