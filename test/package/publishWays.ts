@@ -93,6 +93,8 @@ export const publishWays: Readonly<Record<WayName, PublishWay>> = {
 };
 
 export async function readStored(client: ClusterClient, topic: string): Promise<readonly StoredRecord[]> {
+  // Another process can have created the topic since the client has cached its metadata.
+  await client.metadata();
   const records = await sampleTopic(client, topic, { readTimeoutMs: 30_000 });
   return records.toSorted((left, right) => left.offset - right.offset);
 }
