@@ -2,6 +2,7 @@
  * Checks whether a Kafka cluster is listening on a port (ApiVersions, then Metadata) before attaching to it.
  * It also finds out on which machine the cluster runs, because VS Code can forward ports from other machines.
  */
+
 import { getMachineName, readMachineId } from '../../../base/process/machineIdentity.ts';
 import { ClusterClient } from '../../../client/clusterClient.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
@@ -85,34 +86,22 @@ export async function findOwnRegistry(client: ClusterClient): Promise<RegistryPr
  * @throws {KafkaError} if none returns its configs
  */
 export async function readEddyConfigs(
-  client: ClusterService,
+  { admin }: Pick<ClusterService, 'admin'>,
   brokers: ClusterInfo['brokers'],
 ): Promise<Omit<ProbedCluster, 'info'>> {
-  const configs = await readBrokerConfigs(client, brokers, [machineConfig, registryConfig]);
-  const machine = configs.get(machineConfig);
-  const isLocalEddy =
-    machine !== undefined && (machine === getMachineName() || (await hasOwnMachineId(client, brokers)));
+  const configs = await readBrokerConfigs(admin, brokers);
+  const [machine, machineId] = [configs.get(machineConfig), configs.get(machineIdConfig)];
+  const hasOwnId = (): boolean => machineId !== undefined && machineId === readMachineId();
+  const isLocalEddy = machine !== undefined && (machine === getMachineName() || hasOwnId());
   const url = isLocalEddy && configs.get(registryConfig);
   return { machine, isLocalEddy, schemaRegistry: url ? { url } : undefined };
 }
 
-/** The ID has its own request, because version 0.16 rejects it for a login without permission. */
-async function hasOwnMachineId(client: ClusterService, brokers: ClusterInfo['brokers']): Promise<boolean> {
-  const ownId = readMachineId();
-  if (ownId === undefined) return false;
-  try {
-    return (await readBrokerConfigs(client, brokers, [machineIdConfig])).get(machineIdConfig) === ownId;
-  } catch (error) {
-    if (toKafkaError(error).name === 'CLUSTER_AUTHORIZATION_FAILED') return false;
-    throw error;
-  }
-}
-
 async function readBrokerConfigs(
-  { admin }: ClusterService,
+  admin: ClusterService['admin'],
   brokers: ClusterInfo['brokers'],
-  names: readonly string[],
 ): Promise<ReadonlyMap<string, string | undefined>> {
+  const names = [machineConfig, machineIdConfig, registryConfig];
   let failure = localError('NETWORK', 'No broker is running.');
   for (const { id } of brokers) {
     const { values, errors } = await admin.describeBrokerConfigs([id], { names });

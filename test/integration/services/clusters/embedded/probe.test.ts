@@ -129,20 +129,6 @@ describe('probeCluster', () => {
     });
   }
 
-  for (const [title, configs, isLocal] of [
-    ['recognizes a secured cluster of version 0.16 by its host name', {}, true],
-    ['reports no problem for a secured cluster of version 0.16 on another machine', otherName, false],
-  ] as const) {
-    it(title, async () => {
-      const client = await startWithIdentity(configs);
-      const describeConfigs = client.admin.describeBrokerConfigs.bind(client.admin);
-      const denyingId: typeof describeConfigs = (ids, request) =>
-        describeConfigs(ids, request?.names?.includes('eddy.machine.id') ? undefined : request);
-      mock.method(client.admin, 'describeBrokerConfigs', denyingId);
-      assert.equal((await findOwnRegistry(client))?.url, isLocal ? server?.schemaRegistry?.url : undefined);
-    });
-  }
-
   it("does not mistake another cluster ID for Eddy's", () => {
     assert.equal(isEddyCluster({ clusterId: 'MkU3OEVBNTcwNTJENDM2Qg' }), false);
   });
