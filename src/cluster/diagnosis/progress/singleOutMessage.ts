@@ -23,7 +23,7 @@ const maxNamedRanges = 3;
 export function singleOutMessage(partitions: readonly PartitionProgress[]): BlockingMessage | undefined {
   const retrying = partitions.filter((progress) => findRetry(progress) !== undefined);
   if (retrying.length > 0) return singleOutRetry(retrying);
-  const [only, other] = partitions.filter((progress) => countUncommitted(progress) > 0);
+  const [only, other] = partitions.filter(mayHaveUncommitted);
   if (only?.next === undefined || other !== undefined || countUncommitted(only) > 1) return undefined;
   return { topic: only.topic, partition: only.partition, offset: only.next };
 }
@@ -46,15 +46,18 @@ export function findSuspects(group: MeasuredGroup): readonly MessageRange[] | un
 /** Omits the messages that the group is known not to have received. */
 export function listUncommitted(partitions: readonly PartitionProgress[]): readonly MessageRange[] {
   return partitions.flatMap((progress) => {
-    const { topic, partition, next: first, waiting = 0, offsets, receivedUntil } = progress;
+    const { topic, partition, from, next, waiting = 0, offsets, receivedUntil } = progress;
+    const first = next ?? from;
     if (first === undefined || countUncommitted(progress) === 0) return [];
     const end = receivedUntil ?? offsets?.end ?? first + waiting;
-    return { topic, partition, first, last: waiting === 1 ? first : end - 1 };
+    return { topic, partition, first, last: waiting === 1 && next !== undefined ? next : end - 1 };
   });
 }
 
 /** Returns an upper bound of the messages that the group has received and not committed. */
-export function countUncommitted({ next, waiting = 0, receivedUntil = Infinity }: PartitionProgress): number {
+export function countUncommitted(progress: PartitionProgress): number {
+  // On another Kafka, `next` is unknown until Eddy has read the waiting messages.
+  const { from, next = from, waiting = 0, receivedUntil = Infinity } = progress;
   return next === undefined ? 0 : Math.max(0, Math.min(receivedUntil - next, waiting));
 }
 
@@ -66,6 +69,10 @@ export function describeSuspects(ranges: readonly MessageRange[], l10n: Localize
   });
   if (ranges.length > names.length) names.push(l10n.t('other partitions: {0}', ranges.length - names.length));
   return l10n.t("Check the consumer's log for a failure on one of these messages: {0}.", names.join('; '));
+}
+
+function mayHaveUncommitted(progress: PartitionProgress): boolean {
+  return progress.waiting === undefined ? progress.receivedUntil !== 0 : countUncommitted(progress) > 0;
 }
 
 /**

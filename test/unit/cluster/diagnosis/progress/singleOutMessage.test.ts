@@ -81,6 +81,21 @@ describe('The advice for a stopped or stuck group', () => {
     ['names single messages in several partitions', [left(1), left(0), left(1)], '0@2-2 2@2-2'],
     ['counts a message whose commit is not overdue yet', [blocked(1), working(1)], '0@2-2 1@2-2'],
     ['names all waiting messages on another Kafka', [remote(3, 6), remote(1, 4)], '0@2-5 1@2-2'],
+    [
+      'names the waiting messages that were not read on another Kafka',
+      [remote(1, 3), { waiting: 2, next: undefined, offsets: { committed: 2, end: 4 } }],
+      '0@2-2 1@2-3',
+    ],
+    [
+      'does not assume that a partition with an unknown lag has no uncommitted message',
+      [left(1), { waiting: undefined, next: undefined, from: undefined, receivedUntil: 9 }],
+      '0@2-2',
+    ],
+    [
+      'ignores an unknown lag in a partition from which the group has received nothing',
+      [left(1), { waiting: undefined, next: undefined, from: undefined, receivedUntil: 0 }],
+      'skip 0@2',
+    ],
     ['does not pass messages to reach a retried one', [repeated('seek', { offset: 3 })], '0@2-4'],
     [
       'does not choose by age between messages that were always retried together',
