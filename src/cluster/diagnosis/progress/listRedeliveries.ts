@@ -97,9 +97,12 @@ export function findDeliveryTime(readers: readonly Reader[], offset: number): nu
   return wasReset ? repeat.at : findSpan(log.received, offset)?.at;
 }
 
-/** Returns the offset after the messages that these readers' group has received. */
-export function findReceivedEnd(readers: readonly Reader[]): number {
-  return Math.max(0, ...listLogs(readers).map(({ end }) => end));
+/**
+ * Returns the offset after the messages that these readers' group has received.
+ * @param groupLog also covers earlier consumers with other client IDs, such as replaced Streams threads
+ */
+export function findReceivedEnd(readers: readonly Reader[], groupLog: DeliveryLog | undefined): number {
+  return Math.max(groupLog?.end ?? 0, ...listLogs(readers).map(({ end }) => end));
 }
 
 /** The readers share one log, unless their group is unknown. */

@@ -263,17 +263,15 @@ export class ProgressModel {
     for (const { view, measurement } of measurements) {
       const verdict = judgePause(membership, view, judgeMembers(membership, view, measurement));
       recordVerdict(view.history, verdict);
+      const recorder = this.deliveries.find(view.history)?.recorders.get(groupId);
       if (verdict.status === 'not-committing' && verdict.fact?.type === 'received')
-        this.deliveries
-          .find(view.history)
-          ?.recorders.get(group.groupId)
-          ?.markOverdue(verdict.fact.offset, source.now);
+        recorder?.markOverdue(verdict.fact.offset, source.now);
       if (isUnsubscribed(verdict)) {
         view.history.consumer = undefined;
         if (view.history.committed === undefined) continue;
       } else if (view.history.wait !== undefined)
         waitingPartitions.push(Object.assign(view, { measurement }));
-      const measured = toPartitionProgress(view, measurement, verdict);
+      const measured = toPartitionProgress(view, measurement, verdict, recorder?.log);
       partitions.push(history.skips.markSkip(view, measurement, measured));
     }
     const marked = markUnusedTopics(partitions, measurements);

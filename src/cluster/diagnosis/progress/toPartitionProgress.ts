@@ -1,4 +1,5 @@
 /** Combines the measurement and the verdict of one partition into the data that the front ends receive. */
+import type { DeliveryLog } from '../history/deliveryLog.ts';
 import type { PartitionProgress, ProgressFact } from './groupProgress.ts';
 import type { Verdict } from './judgePartition.ts';
 import { findReceivedEnd } from './listRedeliveries.ts';
@@ -17,6 +18,7 @@ export function toPartitionProgress(
   { source, history, owner, pace, readers }: PartitionView,
   { range, waiting, blocked, position, countBeforePosition, from, redeliveries, isAmbiguous }: Measurement,
   verdict: Verdict,
+  groupLog: DeliveryLog | undefined,
 ): PartitionProgress {
   const isWorking =
     verdict.isFine || verdict.status === 'retrying' || advancingFactTypes.has(verdict.fact?.type);
@@ -31,7 +33,7 @@ export function toPartitionProgress(
     isApproximate: waiting !== undefined && (waiting.isApproximate || blocked?.isApproximate === true),
     oldestAgeMs: timestamp < 0 ? undefined : Math.max(0, source.now - timestamp),
     position,
-    receivedUntil: source.reportsFetches && !isAmbiguous ? findReceivedEnd(readers) : undefined,
+    receivedUntil: source.reportsFetches && !isAmbiguous ? findReceivedEnd(readers, groupLog) : undefined,
     received: verdict.status === 'stopped' ? undefined : countBeforePosition,
     family: owner?.family,
     next: waiting?.first?.offset,

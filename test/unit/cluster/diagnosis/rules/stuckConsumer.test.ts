@@ -95,6 +95,17 @@ describe('stuck-consumer', () => {
     ]);
   });
 
+  it('names the received messages if each restart has a new client ID, as in Kafka Streams', () => {
+    const scenario = caughtUp('java').publish(3).fetch(24);
+    const restart = (threadNumber: number): ConsumerScenario => {
+      scenario.stop().clientId = `app-StreamThread-${threadNumber}-consumer`;
+      return scenario.start();
+    };
+    repeat(4, (index) => restart(index).fetch(24).run(5));
+    restart(4).run(1);
+    assert.match(findOnly(scenario, 'stuck-consumer').fix, /orders, partition 0, offsets 24 to 26\.$/);
+  });
+
   it('offers a skip for a retried message before others', () => {
     const scenario = caughtUp('kafkajs').publish(3);
     repeat(5, () => scenario.fetch(24).run(4));
