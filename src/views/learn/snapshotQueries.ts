@@ -84,8 +84,8 @@ export function toLessonMember({ clientId, assignment }: GroupMember): LessonMem
 }
 
 /**
- * Returns the latest snapshot that precedes the current reading by at least `ageMs`, if the condition has held
- * since then. While a poll is slow, the snapshots repeat an old reading, which is no evidence.
+ * Returns the latest snapshot that precedes the current reading by at least `ageMs`, if the condition has
+ * held since then. While a poll is slow, the snapshots repeat an old reading, which is no evidence.
  */
 export function findSteadyStart(
   { snapshots, now }: StepHistory,
