@@ -68,7 +68,7 @@ export function describeSkipCommands(
   const command = `eddy group reset ${quoteArgument(groupId)} --topic ${topic} --partition ${partition} --to ${offset + 1}`;
   return [
     describeReadCommand(message, cluster),
-    `To skip it, stop the consumers and run: ${command}${formatOptions(cluster)}`,
+    `To skip it, confirm its failure in the consumer's log, stop the consumers and run: ${command}${formatOptions(cluster)}`,
   ];
 }
 

@@ -16,7 +16,7 @@ describe('describeFindingCommands', () => {
   it('reads and skips the message on the selected cluster', () => {
     assert.deepEqual(describeFindingCommands(finding, { config: 'my client.properties' }), [
       "To read it, run: eddy read orders --partition 2 --from 7 --max 1 --config 'my client.properties'",
-      "To skip it, stop the consumers and run: eddy group reset 'pay roll' --topic orders --partition 2 --to 8 --config 'my client.properties'",
+      "To skip it, confirm its failure in the consumer's log, stop the consumers and run: eddy group reset 'pay roll' --topic orders --partition 2 --to 8 --config 'my client.properties'",
     ]);
   });
 
