@@ -1,5 +1,6 @@
 /** Judges the whole timeline of a recording against what really happened. */
 import { namesMessage } from '../../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import { findSkippableMessage } from '../../../../../src/cluster/diagnosis/progress/singleOutMessage.ts';
 import { describeSample, describeTimeline, formatElapsed } from './describeTimeline.ts';
 import { listPhases, type Phase } from './expectations.ts';
 import { formatCell, type Recording } from './recording.ts';
@@ -38,6 +39,7 @@ export function judgeCell(recording: Recording): Judgement {
       isFalse: (sample) => listBlamed(sample).some((key) => key !== truth.trap),
     },
     { name: 'not stopping after that message', isFalse: (sample) => suggestsOtherMessage(sample, truth) },
+    { name: 'not repaired by that skip', isFalse: (sample) => skipsOtherMessage(sample, truth) },
     { name: 'working at another rate', isFalse: (sample) => hasFalseRate(sample, truth) },
   ];
   const objections = [
@@ -93,6 +95,11 @@ function hasFalseRate({ at, progress: { pace } }: Sample, truth: Truth): boolean
 function suggestsOtherMessage({ progress: { fact, subject } }: Sample, { trap }: Truth): boolean {
   if (trap === undefined || fact?.type !== 'departed' || !namesMessage(fact)) return false;
   return `${subject?.partition}@${fact.offset}` !== trap;
+}
+
+function skipsOtherMessage(sample: Sample, { trap }: Truth): boolean {
+  const message = findSkippableMessage(sample);
+  return trap !== undefined && message !== undefined && `${message.partition}@${message.offset}` !== trap;
 }
 
 /** Returns the messages that are named as the cause. The oldest uncommitted message is only a position. */
