@@ -18,6 +18,8 @@ export interface Repeat extends OffsetSpan {
   readonly reason: RepeatReason;
   /** True if a seek has caused one of the attempts. */
   readonly hasSeek: boolean;
+  /** True if the first seek has repeated a whole batch, in which any message can have failed. */
+  readonly isBatchRetry?: boolean | undefined;
   /** True if the consumer has moved back in several partitions together. */
   readonly isShared: boolean;
   /** True if a consumer may have handled it, and has then lost the partition without a commit. */
@@ -29,6 +31,7 @@ export interface Repeat extends OffsetSpan {
 export interface RepeatCause {
   readonly reason: RepeatReason;
   readonly kind: RepeatKind;
+  readonly isBatchRetry?: boolean;
   /** Set if an outage of this coordinator explains the repeat. It is then no attempt. */
   readonly failedBroker?: number | undefined;
 }
@@ -289,7 +292,10 @@ function toNextRepeat(previous: Delivered, cause: RepeatCause, at: number): Repe
   const inheritsInterruption = isExplained || earlier?.failedBroker === undefined;
   const wasInterrupted = kind === 'interrupted' || (inheritsInterruption && earlier?.wasInterrupted === true);
   const count = previous.count + 1;
-  const repeat = { start, end, count, attempts, at, reason, hasSeek, isShared: false, wasInterrupted };
+  let repeat: Repeat = { start, end, count, attempts, at, reason, hasSeek, isShared: false, wasInterrupted };
+  // Later retries also fetch the messages that have arrived since.
+  const { isBatchRetry } = earlier?.hasSeek ? earlier : cause;
+  if (isBatchRetry) repeat = { ...repeat, isBatchRetry };
   if (!isExplained || isExceptionalRepeat(earlier ?? {})) return repeat;
   return { ...repeat, failedBroker: cause.failedBroker };
 }

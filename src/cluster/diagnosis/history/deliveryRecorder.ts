@@ -171,7 +171,7 @@ export class DeliveryRecorder {
     } else if (reader.hasDiscarded && from === reader.delivery?.offset) this.#addRefetch(from, at);
     else if (hasMovedBack && mayHaveAbandonedBatch(reader, outage))
       this.#addRefetch(from, at, outage?.brokerId);
-    else if (hasMovedBack) seek = this.#addSeek(from, until, at);
+    else if (hasMovedBack) seek = this.#addSeek(reader, until, at);
     this.#countExpected(from, until, at);
     this.log.addDelivery(from, until, at);
     this.#receiver = reader;
@@ -287,7 +287,8 @@ export class DeliveryRecorder {
     return isRetryName(this.#partition.topic) ? 'backoff' : 'seek';
   }
 
-  #addSeek(from: number, until: number, at: number): Seek | undefined {
+  #addSeek(reader: Reader, until: number, at: number): Seek | undefined {
+    const from = reader.fetchOffset;
     const previous = this.#seek;
     const offset =
       previous?.fetchOffset === from ? previous.offset : this.#findMessage(this.#partition, from);
@@ -299,11 +300,21 @@ export class DeliveryRecorder {
     seek.addDelivery(until);
     if (offset >= until || (offset >= passedUntil && this.#isBehind(previous, offset))) return undefined;
     const reason = this.#seekReason;
-    this.log.addRepeat({ start: offset, end: offset + 1 }, { reason, kind: 'attempt' }, at);
+    const isBatchRetry = this.#repeatsBatch(reader, offset);
+    this.log.addRepeat({ start: offset, end: offset + 1 }, { reason, kind: 'attempt', isBatchRetry }, at);
     if (passedUntil > offset + 1)
       this.#expected = [{ start: offset + 1, end: passedUntil, reason, kind: 'replay' }];
     seek.count++;
     return seek;
+  }
+
+  /**
+   * After a failure in `eachBatch`, KafkaJS fetches the whole response again, whichever message has failed. A
+   * failure of `eachMessage` on the first message looks the same.
+   */
+  #repeatsBatch({ client, fetchOffset, delivery }: Reader, offset: number): boolean {
+    if (client.family !== 'kafkajs' || delivery?.offset !== fetchOffset) return false;
+    return this.#findMessage(this.#partition, offset + 1) < delivery.until;
   }
 
   /** A consumer that gives up on a message seeks to the next one, which it has not processed yet. */

@@ -30,6 +30,8 @@ export interface Redelivery {
   readonly reason?: RepeatReason | undefined;
   /** True if a consumer has moved back to the message, which a restart does not do. */
   readonly hasSeek?: true | undefined;
+  /** True if a later message of the same batch can be the failing one. */
+  readonly isBatchRetry?: true | undefined;
   /** True if a message in another partition can be the failing one. */
   readonly isShared?: true | undefined;
   /** The coordinator whose failure explains the repeat. */

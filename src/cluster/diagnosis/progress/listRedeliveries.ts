@@ -126,6 +126,7 @@ function countDeliveries(logs: readonly DeliveryLog[], offset: number, rewoundAt
     const count = total.count + (repeat?.attempts ?? 1);
     total = { offset, count, at: Math.max(total.at, at), reason: repeat?.reason };
     if (repeat?.hasSeek) total = { ...total, hasSeek: true };
+    if (repeat?.isBatchRetry) total = { ...total, isBatchRetry: true };
     if (repeat?.isShared) total = { ...total, isShared: true };
   }
   return total;

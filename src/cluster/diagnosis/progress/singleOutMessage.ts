@@ -83,6 +83,7 @@ function singleOutRetry(retrying: readonly PartitionProgress[]): BlockingMessage
   const [oldest] = selectOldest(retrying);
   const retry = oldest && findRetry(oldest);
   if (oldest === undefined || retry === undefined || retry.offset !== oldest.next) return undefined;
+  if (retry.isBatchRetry) return undefined;
   const hasRival = retrying.some((item) => item !== oldest && (findRetry(item)?.count ?? 0) >= retry.count);
   return hasRival ? undefined : { topic: oldest.topic, partition: oldest.partition, offset: retry.offset };
 }

@@ -107,9 +107,24 @@ describe('stuck-consumer', () => {
   });
 
   it('offers a skip for a retried message before others', () => {
+    const cases = [
+      [caughtUp('librdkafka').publish(3), 24],
+      [caughtUp('kafkajs').publish(1).fetch(24).publish(2), 24],
+      [caughtUp('kafkajs').publish(3).fetch(24).commit(25), 25],
+    ] as const;
+    for (const [scenario, offset] of cases) {
+      repeat(12, () => scenario.fetch(offset).run(4));
+      assert.match(findOnly(scenario, 'stuck-consumer').fix, /Skip the message only if/);
+    }
+  });
+
+  it('offers no skip if KafkaJS retries a whole batch, also after its restart', () => {
     const scenario = caughtUp('kafkajs').publish(3);
-    repeat(5, () => scenario.fetch(24).run(4));
-    assert.match(findOnly(scenario, 'stuck-consumer').fix, /Skip the message only if/);
+    repeat(2, () => {
+      repeat(5, () => scenario.fetch(24).run(4));
+      assert.match(findOnly(scenario, 'stuck-consumer').fix, /partition 0, offsets 24 to 26\.$/);
+      scenario.stop().start();
+    });
   });
 
   it('names the message that has waited longest if each retry also fetches other partitions', () => {
