@@ -59,6 +59,9 @@ function validateEmptyEndTxn({ isCommit, version }: EndTxnRequest): EndTxnDecisi
  */
 function isRetriedRequest(transaction: TransactionMetadata, request: EndTxnRequest): boolean {
   if (transaction.state === 'Ongoing' || transaction.state === 'Empty') return false;
+  // Before version 2, a transaction ends without an epoch bump. The previous epoch then belongs to a fenced
+  // producer, which must not receive the epoch of its successor.
+  if (transaction.version < 2) return false;
   if (transaction.producerId === request.producerId)
     return transaction.producerEpoch === request.producerEpoch + 1;
   return (

@@ -89,6 +89,29 @@ describe('TransactionShard', () => {
     assert.deepEqual(results, [errorCodes.PRODUCER_FENCED]);
   });
 
+  for (const isCommit of [false, true]) {
+    it(`does not give a fenced producer the epoch of a successor without KIP-890, isCommit=${isCommit}`, () => {
+      const completeAppends = (): void => {
+        while (pendingAppends.length > 0) completeAppend(errorCodes.NONE);
+      };
+      const request = { transactionalId: 'b', timeoutMs: 100, expected: undefined };
+      const producers: ProducerIdAndEpoch[] = [];
+      for (let count = 0; count < 2; count++) {
+        shard.initProducerId(request, (producer) => producers.push(producer));
+        completeAppends();
+      }
+      const [fenced, successor] = producers;
+      assert.ok(fenced !== undefined && successor !== undefined);
+      shard.addPartitions('b', successor, new Map([['orders', new Set([0])]]), 0, () => undefined);
+      completeAppends();
+      shard.end('b', { ...successor, isCommit, version: 0 }, () => undefined);
+      completeAppends();
+      const results: number[] = [];
+      shard.end('b', { ...fenced, isCommit, version: 2 }, ({ errorCode }) => results.push(errorCode));
+      assert.deepEqual(results, [errorCodes.PRODUCER_FENCED]);
+    });
+  }
+
   it('retries the abort after a backoff', () => {
     completeAppend(errorCodes.NOT_ENOUGH_REPLICAS);
     timers.advanceTo(110);
