@@ -5,6 +5,7 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { formatOffset } from '../../src/base/kafka/formatOffset.ts';
 import type {
   GroupTopicSnapshot,
   LagFields,
@@ -132,7 +133,7 @@ function renderPartitionRow(row: PartitionRow, { group, numbers }: PartitionTabl
   >
     <span class="pname" role="rowheader">${renderPartitionMarker(row.partition)}<b>${row.partition}</b>
       <span class="muted cut">${row.leader < 0 ? l10n.t('no leader') : l10n.t('broker {0}', row.leader)}</span></span>
-    <span class="num offset mono" role="cell">${renderOffsetLink(row, row.end, formatOffset(row.end))}</span>
+    <span class="num offset mono" role="cell">${renderOffsetLink(row, row.end, formatEnd(row))}</span>
     <span class="num position mono muted" role="cell">${row.position ?? '–'}</span>
     <span class="num offset mono ${committed === null ? 'muted' : ''}" role="cell">${renderOffsetLink(row, committed, formatCommitted(row))}</span>
     <span class="num lag ${row.trend.kind === 'rising' ? 'hot' : ''}" role="cell" title=${explainLag(row, [row], numbers) || nothing}>${formatLagCount(row, numbers)}</span>
@@ -173,7 +174,7 @@ function formatRowTooltip(
   kind: GroupTopicSnapshot['kind'],
   numbers: NumberFormatter,
 ): string {
-  const end = formatOffset(row.end);
+  const end = formatEnd(row);
   const committed = formatCommitted(row);
   const offsets =
     kind === 'share'
@@ -187,10 +188,11 @@ function formatRowTooltip(
   return [offsets, timeLag, row.progress?.label, row.progress?.note, removed].filter(Boolean).join('\n');
 }
 
-function formatOffset(value: number | null): string {
-  return value === null ? l10n.t('unknown') : String(value);
+function formatEnd({ end }: PartitionRow): string {
+  return end === null ? l10n.t('unknown') : String(end);
 }
 
 function formatCommitted({ committed, startOffset }: PartitionRow): string {
-  return String(committed ?? startOffset ?? l10n.t('none'));
+  const offset = committed ?? startOffset;
+  return offset === null ? l10n.t('none') : formatOffset(offset);
 }

@@ -1,6 +1,7 @@
 /** Builds the consumer group rows, with their members, assigned partitions and lag. */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { formatOffset } from '../../base/kafka/formatOffset.ts';
 import { shortenNames } from '../../base/text/shortenNames.ts';
 import { listUnsubscribedTopics, narrowProgress } from '../../client/groups/groupsOfTopic.ts';
 import { getMemberName } from '../../client/groups/members.ts';
@@ -304,7 +305,7 @@ function lagNode(group: GroupDetail, partition: GroupPartition, l10n: Formatting
   const descriptionParts =
     position === undefined || end === undefined
       ? offsetTexts.slice(0, 2)
-      : [l10n.t('at offset {0} of {1}', String(position), String(end))];
+      : [l10n.t('at offset {0} of {1}', formatOffset(position), String(end))];
   const label = l10n.t('Partition {0}', partition.partition);
   return {
     id: `lag ${group.groupId} ${topic}/${partition.partition}`,

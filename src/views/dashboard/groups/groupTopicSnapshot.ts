@@ -240,7 +240,8 @@ function buildPartitionRow(
     partition,
     leader,
     end: end ?? null,
-    committed: committed ?? null,
+    // JSON would turn Infinity, which represents Long.MAX_VALUE, into null.
+    committed: committed === undefined ? null : Math.min(committed, Number.MAX_VALUE),
     startOffset: offsets?.startOffset ?? null,
     position: progress?.position ?? null,
     ...toLagFields(progress),

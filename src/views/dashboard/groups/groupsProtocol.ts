@@ -190,7 +190,7 @@ export interface PartitionRow extends LagFields {
   readonly leader: number;
   /** null if unavailable, for example because the partition has no leader. */
   readonly end: number | null;
-  /** null if the group has no committed offset for this partition. */
+  /** null if the group has no committed offset for this partition. Show it with `formatOffset`. */
   readonly committed: number | null;
   /**
    * The start offset of a share group, which does not commit offsets. null if it has not read this partition.

@@ -181,7 +181,8 @@ function computeRate(
   samples: readonly LagSample[],
   getOffset: (sample: LagSample) => number | undefined,
 ): number | undefined {
-  const known = samples.filter((sample) => getOffset(sample) !== undefined);
+  // A commit of Long.MAX_VALUE is no position in the log.
+  const known = samples.filter((sample) => Number.isSafeInteger(getOffset(sample)));
   const first = known[0];
   const last = known.at(-1);
   if (first === undefined || last === undefined || last.at - first.at < minSpanMs) {

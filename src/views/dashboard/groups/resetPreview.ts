@@ -1,5 +1,6 @@
 /** The rows of the Reset Offsets preview. The value of a row is the offsets that its selection overwrites. */
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
+import { formatOffset } from '../../../base/kafka/formatOffset.ts';
 import type { ResetRow, TopicReset } from '../../../client/groups/offsetReset.ts';
 import type { ResetPlan } from '../../../client/groups/resetOffsets.ts';
 import type { PickItem } from '../host/dashboardHost.ts';
@@ -31,7 +32,10 @@ export class PreviewSelection {
 
 const separator = ' · ';
 
-export function listPartitionItems({ rows, summaries }: ResetPlan, l10n: FormattingLocalizer): PreviewItem[] {
+export function listPartitionItems(
+  { rows, summaries }: Pick<ResetPlan, 'rows' | 'summaries'>,
+  l10n: FormattingLocalizer,
+): PreviewItem[] {
   return rows.map((row) => {
     const isChanged = summaries.some(({ changedPartitions }) => changedPartitions.has(row.partition));
     return {
@@ -66,7 +70,8 @@ function describeLag(lag: number, l10n: FormattingLocalizer): string {
 /** Without a commit, the group's position depends on its client, so the difference is unknown. */
 function describeMove({ from, to }: ResetRow, isChanged: boolean, l10n: FormattingLocalizer): string[] {
   if (from === undefined) return [`${l10n.t('none')} → ${to}`];
-  const move = `${from} → ${to}`;
+  const move = `${formatOffset(from)} → ${to}`;
+  if (!Number.isSafeInteger(from)) return [move];
   if (from !== to) return [move, `${to > from ? '+' : ''}${to - from}`];
   return [move, isChanged ? l10n.t('replays finished messages') : l10n.t('no change')];
 }

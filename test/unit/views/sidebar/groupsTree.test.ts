@@ -207,6 +207,15 @@ describe('groups tree', () => {
     );
   });
 
+  it('shows a committed Long.MAX_VALUE exactly', () => {
+    const groups = createSnapshot().groups.map((group) => ({
+      ...group,
+      partitions: group.partitions.map((item) => ({ ...item, committed: Number.POSITIVE_INFINITY })),
+    }));
+    const { description = '' } = node(`lag billing ${orders}/2`, { groups }).view;
+    assert.match(description, /at offset 9223372036854775807 of 1002/);
+  });
+
   it('lists the offsets of a topic that the group no longer reads apart', () => {
     const old = { topic: 'legacy', partition: 1 };
     const offsets = { ...old, start: 5, end: 9, committed: 0, lag: 4, removed: 5, memberId: undefined };
