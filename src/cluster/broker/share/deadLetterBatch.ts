@@ -73,14 +73,15 @@ function buildHeaders(
  * it omits a record above `maxBytes`, and all records of a compressed batch that expands beyond it.
  */
 function createOriginalReader(
-  { log, highWatermark }: Partition,
+  { log }: Partition,
   maxBytes: number,
 ): (offset: number) => DecodedRecord | undefined {
   const originals = new Map<number, DecodedRecord>();
   let lastOffset = -1;
   return (offset) => {
     if (offset <= lastOffset) return originals.get(offset);
-    const [bytes] = log.read(offset, 0, highWatermark, true).records;
+    // A delivered record is committed, even if the high watermark is below it after a crash.
+    const [bytes] = log.read(offset, 0, log.logEndOffset, true).records;
     if (bytes === undefined) return undefined;
     lastOffset = readLastOffset(bytes, 0);
     originals.clear();
