@@ -1,6 +1,7 @@
 /** Encodes the messages of a file, and applies the options for the key, the headers and the partition. */
 import { isUtf8 } from 'node:buffer';
 import { asBuffer } from '../../../formats/messages/bytes.ts';
+import { findEmptyDeadLetterError } from '../../../formats/messages/deadLetters/findEmptyDeadLetterError.ts';
 import { findKeyField } from '../../../formats/messages/input/findKeyField.ts';
 import type { MessageOverrides } from '../../../formats/messages/input/messageOverrides.ts';
 import { exactFieldNames } from '../../../formats/messages/jsonLines/jsonLine.ts';
@@ -65,6 +66,9 @@ export class OverridingEncoder {
   }
 
   #findNewKey(message: MessageToSend, line: number, decodedValue?: string): JsonNode | undefined {
+    // A new key would hide such a dead letter from the pipeline.
+    const error = findEmptyDeadLetterError(message, line);
+    if (error !== undefined) throw error;
     const { key, keyField } = this.#overrides;
     if (key !== undefined) return stringNode(key);
     // A tombstone has no fields, so it keeps its key.

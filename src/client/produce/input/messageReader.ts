@@ -7,7 +7,6 @@ import { isUtf8 } from 'node:buffer';
 import type { TextEncoding } from '../../../base/text/textEncoding.ts';
 import { decodeLosslessText } from '../../../formats/messages/bytes.ts';
 import type { RowType } from '../../../formats/messages/csv/csvTypes.ts';
-import { findEmptyDeadLetterError } from '../../../formats/messages/deadLetters/findEmptyDeadLetterError.ts';
 import { ConsoleLineReader } from '../../../formats/messages/input/consoleLineReader.ts';
 import {
   formatOfName,
@@ -340,9 +339,6 @@ class MessageReader {
 
   #encode(parsed: ParsedMessage, line: number): LineMessage {
     const { encoders } = this.#options;
-    // A new key would hide such a dead letter from the pipeline.
-    const error = this.#overriding && findEmptyDeadLetterError(parsed.message, line);
-    if (error !== undefined) throw error;
     let message = this.#overriding?.encodeParsed(parsed, line);
     message ??= encoders === undefined ? parsed.message : encodeMessage(parsed, encoders, line);
     this.#warner.checkMessage(parsed, message, line);

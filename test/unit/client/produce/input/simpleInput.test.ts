@@ -140,6 +140,12 @@ describe("the lines of Kafka's console tools", () => {
       assert.match((await read(text, overrides)).join(), /^1 The line must start with headers/);
   });
 
+  it("cannot give a key to a share group's empty dead letter", async () => {
+    const line = '__dlq.errors.topic:orders,__dlq.errors.partition:1,__dlq.errors.offset:41\tnull';
+    const result = await read(line, { key: 'k', parsesHeaders: true, nullMarker: 'null' });
+    assert.match(result.join(), /^1 This dead letter has no key.*topic orders, partition 1, offset 41/);
+  });
+
   it('can have the metadata of the consumer', async () => {
     for (const keySeparator of ['\t', ' | ']) {
       const lines = 'CreateTime:1790000000000 Partition:1 Offset:8 h:1 k v\nNO_TIMESTAMP NO_HEADERS k null';
