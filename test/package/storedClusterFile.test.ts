@@ -95,6 +95,15 @@ describe('a stored cluster with a changed cluster file', () => {
     assert.deepEqual(await readRetention(changed), ['6', '-1']);
   });
 
+  it('keeps the unlimited retention that a topic has declared when the default changes', async () => {
+    const topics = { own: { configs: { 'retention.ms': -1 } }, inherited: {} };
+    await readRetention({ topics: { own: {}, inherited: {} } }, {}, ['own']);
+    assert.match(runBroker({ topics }), /topic own \(retention\.ms: not set -> -1\)/);
+    assert.doesNotMatch(runBroker({ topics }), /topic own/);
+    const configs = { 'log.retention.hours': 1 };
+    assert.deepEqual(await readRetention({}, { configs }), ['-1', '3600000']);
+  });
+
   it('applies every change if it has no messages', async () => {
     await readRetention(original, { schemaRegistry: true });
     assert.deepEqual(await readRetention(changed), ['6', '604800000']);

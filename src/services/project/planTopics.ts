@@ -112,7 +112,12 @@ function planConfigs(
   entries: readonly ConfigEntry[],
   applied: ConfigValues | undefined,
 ): ClusterPlan {
-  const current = new Map(entries.map((entry) => [entry.name, entry]));
+  // A stored cluster's unlimited default does not replace a declared -1, which must outlast a lower default.
+  const comparable = entries.filter(
+    ({ name, value, isDefault }) =>
+      !(name === 'retention.ms' && isDefault && value === '-1' && String(declared[name]) === value),
+  );
+  const current = new Map(comparable.map((entry) => [entry.name, entry]));
   const configs = Object.fromEntries(
     listConfigs(declared).filter(([name, value]) => !hasValue(current.get(name), value)),
   );
