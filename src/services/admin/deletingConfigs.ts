@@ -48,6 +48,20 @@ export const deletionRules: Readonly<Record<string, DeletionRule>> = {
   },
 };
 
+/** These broker configs can stop the compaction of all topics. They have no topic config. */
+const cleanerRules: readonly DeletionRule[] = [
+  {
+    brokerConfigs: ['log.cleaner.enable'],
+    fallback: 'true',
+    canDelete: (before, after) => !isTrue(before) && isTrue(after),
+  },
+  {
+    brokerConfigs: ['log.cleaner.threads'],
+    fallback: '1',
+    canDelete: (before, after) => Number(before) === 0 && Number(after) > 0,
+  },
+];
+
 /**
  * @param before the effective configs of the topic
  * @param changed the new effective values of the configs that change. An unknown value is undefined, and can
@@ -70,7 +84,7 @@ export function findDeletingBrokerConfigs(
   before: ConfigValues = {},
   after: ConfigValues = {},
 ): readonly string[] {
-  return Object.values(deletionRules)
+  return [...Object.values(deletionRules), ...cleanerRules]
     .filter((rule) => rule.canDelete(resolveDefault(rule, before), resolveDefault(rule, after)))
     .flatMap(({ brokerConfigs }) => brokerConfigs)
     .filter((name) => String(before[name]) !== String(after[name]));

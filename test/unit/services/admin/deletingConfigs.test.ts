@@ -59,4 +59,12 @@ describe('the configs that can delete messages', () => {
       'log.cleanup.policy',
     ]);
   });
+
+  it('include starting the log cleaner', () => {
+    const [enable, threads] = ['log.cleaner.enable', 'log.cleaner.threads'];
+    assert.deepEqual(findDeletingBrokerConfigs({ [enable]: false }, {}), [enable]);
+    assert.deepEqual(findDeletingBrokerConfigs({ [threads]: 0 }, { [threads]: 1 }), [threads]);
+    assert.deepEqual(findDeletingBrokerConfigs({}, { [enable]: false, [threads]: 0 }), []);
+    assert.deepEqual(findDeletingBrokerConfigs({}, { [enable]: true, [threads]: 2 }), []);
+  });
 });
