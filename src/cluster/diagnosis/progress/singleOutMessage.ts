@@ -68,7 +68,10 @@ export function describeSuspects(ranges: readonly MessageRange[], l10n: Localize
     return l10n.t('{0}, partition {1}, offsets {2} to {3}', topic, partition, first, last);
   });
   if (ranges.length > names.length) names.push(l10n.t('other partitions: {0}', ranges.length - names.length));
-  return l10n.t("Check the consumer's log for a failure on one of these messages: {0}.", names.join('; '));
+  return l10n.t(
+    "The consumer's log shows whether it has failed on one of these messages: {0}.",
+    names.join('; '),
+  );
 }
 
 function mayHaveUncommitted(progress: PartitionProgress): boolean {

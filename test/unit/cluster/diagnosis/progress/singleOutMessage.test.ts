@@ -121,7 +121,7 @@ describe('The advice for a stopped or stuck group', () => {
     const suspects = findSuspects(createGroup([left(1), left(2), left(3), left(1), left(1)])) ?? [];
     assert.equal(
       describeSuspects(suspects, englishLocalizer),
-      "Check the consumer's log for a failure on one of these messages: orders, partition 0, offset 2; orders, partition 1, offsets 2 to 3; orders, partition 2, offsets 2 to 4; other partitions: 2.",
+      "The consumer's log shows whether it has failed on one of these messages: orders, partition 0, offset 2; orders, partition 1, offsets 2 to 3; orders, partition 2, offsets 2 to 4; other partitions: 2.",
     );
   });
 });

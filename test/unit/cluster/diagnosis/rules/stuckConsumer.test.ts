@@ -91,7 +91,7 @@ describe('stuck-consumer', () => {
     });
     assert.deepEqual(fixes, [
       "Check the consumer's log. Skip the message only if the consumer fails on it.",
-      "Check the consumer's log for a failure on one of these messages: orders, partition 0, offsets 24 to 26.",
+      "The consumer's log shows whether it has failed on one of these messages: orders, partition 0, offsets 24 to 26.",
     ]);
   });
 
