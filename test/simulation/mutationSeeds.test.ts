@@ -16,7 +16,6 @@ const mainMutationNames = [
   'coordinator responds before its records are committed',
   'read_committed consumers see open transactions',
   "fenced producer can write in its successor's transaction",
-  'coordinator applies the offsets of aborted transactions',
   'coordinator assigns a partition before its previous owner has revoked it',
 ];
 /** Few seeds catch a mutation with a high recorded seed, so its entry is the first to become outdated. */

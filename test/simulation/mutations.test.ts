@@ -37,8 +37,12 @@ describe('mutations', () => {
     });
   }
 
-  it('has a recorded seed for at least 80% of the mutations', () =>
-    assert.ok(recordedNames.length >= mutations.length * 0.8));
+  it('has a recorded seed or a scenario for at least 80% of the mutations', () => {
+    const caught = mutations.filter(
+      ({ name, scenario }) => scenario !== undefined || recordedNames.includes(name),
+    );
+    assert.ok(caught.length >= mutations.length * 0.8);
+  });
 
   it('has recorded seeds only for mutations that exist', () => {
     const names = new Set(mutations.map(({ name }) => name));

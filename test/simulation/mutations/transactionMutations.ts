@@ -37,6 +37,7 @@ export const transactionMutations: readonly Mutation[] = [
     file: 'cluster/broker/group/loading.ts',
     find: 'complete(producerId, isCommit)',
     replace: 'complete(producerId, true)',
+    scenario: { file: 'transaction-times-out.txt', symptom: /committed billing orders-0\n +1 responds: 5/ },
   },
   {
     name: 'new coordinator does not complete prepared transactions',
