@@ -10,10 +10,12 @@ import {
   offsetsTopicName,
 } from '../../src/cluster/broker/group/coordinatorPartition.ts';
 import type { GroupEvent } from '../../src/cluster/broker/group/groupEvents.ts';
+import type { ProduceRequest } from '../../src/cluster/broker/handlers/00-produce.ts';
 import type { MessageSerializer } from '../../src/cluster/broker/peers.ts';
 import { Timers } from '../../src/cluster/broker/timers.ts';
 import { fetchSnapshotApi } from '../../src/formats/protocol/messages/fetchSnapshot.ts';
-import { ClusterInspector } from './checkers/clusterInspector.ts';
+import { produceApi } from '../../src/formats/protocol/messages/produce.ts';
+import { ClusterInspector, dataRecords, decodeText } from './checkers/clusterInspector.ts';
 import { CompactionChecker } from './checkers/compactionChecker.ts';
 import { DeletionTracker } from './checkers/deletionTracker.ts';
 import { FastRejoinChecker } from './checkers/fastRejoinChecker.ts';
@@ -180,7 +182,8 @@ class ClusterSimulator {
   constructor(options: SimulationOptions) {
     this.#options = options;
     const { seed, memoryLimitBytes, retentionBytes } = options;
-    const profile = options.transactions ? selectMilderFaultProfile(seed) : selectFaultProfile(seed);
+    const needsMilderFaults = options.transactions || options.deadLetters;
+    const profile = needsMilderFaults ? selectMilderFaultProfile(seed) : selectFaultProfile(seed);
     // A temporary cluster does not survive a power cut.
     this.#profile = memoryLimitBytes === undefined ? profile : { ...profile, powerCuts: false };
     // Each component has its own random stream, so that adding a client does not change the draws of the
@@ -401,9 +404,21 @@ class ClusterSimulator {
           this.#snapshotFetches += 1;
           this.#note('a node fetches a metadata snapshot');
         }
+        if (api.key === produceApi.key) this.#onDeadLettersSent(body as ProduceRequest);
         return serializingCarrier.request(api, version, body);
       },
     };
+  }
+
+  /** Nodes send Produce requests only for dead letters. */
+  #onDeadLettersSent({ topicData: [topic] }: ProduceRequest): void {
+    const [data] = topic?.partitionData ?? [];
+    if (topic === undefined || !data?.records) return;
+    const [record] = dataRecords([data.records].flat());
+    const [sourceTopic = '', sourcePartition] = record?.headers.map(({ value }) => decodeText(value)) ?? [];
+    const sender = this.#inspector.registration(sourceTopic, Number(sourcePartition))?.leader ?? -1;
+    const receiver = this.#inspector.image?.partition(topic.topicId, data.index)?.leader ?? -1;
+    if (sender !== -1 && receiver !== -1) this.#faults.onDeadLetterSent(sender, receiver);
   }
 
   #createLeadershipChecker(): LeadershipChecker {

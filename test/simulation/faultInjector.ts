@@ -34,6 +34,9 @@ export interface FaultHost {
   jumpClock(ms: number): void;
 }
 
+/** The probability of a fault during a write to a dead-letter topic. Random faults rarely interrupt one. */
+const deadLetterFaultRate = 0.3;
+
 export class FaultInjector {
   readonly #host: FaultHost;
   readonly #profile: FaultProfile;
@@ -85,6 +88,18 @@ export class FaultInjector {
     if (this.#isDisabled || leaderId < 0 || !this.#chance(this.#profile.electionFaultRate)) return;
     if (this.#chance(0.5)) this.#kill(leaderId);
     else this.#partitionNetwork([leaderId]);
+  }
+
+  /** May inject a fault on the sender or the receiver of a dead letter that is in flight. */
+  onDeadLetterSent(senderId: number, receiverId: number): void {
+    if (this.#isDisabled || !this.#chance(deadLetterFaultRate)) return;
+    const nodeId = this.#chance(0.3) ? senderId : receiverId;
+    this.#scheduleWithin(2, () => {
+      this.#host.note(`a dead letter is in flight from ${senderId} to ${receiverId}`);
+      if (this.#chance(0.7)) this.#kill(nodeId);
+      else this.#partitionNetwork([nodeId]);
+      this.#scheduleAfter(700, 600, () => this.#heal());
+    });
   }
 
   #scheduleNextFault(): void {

@@ -100,8 +100,8 @@ export function selectFaultProfile(seed: number): FaultProfile {
 }
 
 /**
- * Returns a profile with fewer faults, for histories with transactions. A transaction has many steps and
- * would rarely complete otherwise. Every fourth seed keeps its regular profile.
+ * Returns a profile with fewer faults, for histories with transactions or dead letters. Both have many steps
+ * and would rarely complete otherwise. Every fourth seed keeps its regular profile.
  */
 export function selectMilderFaultProfile(seed: number): FaultProfile {
   const profile = selectFaultProfile(seed);

@@ -38,6 +38,10 @@ export class ShareChecker {
     this.#acquisitions.set(record, [...others, acquisition]);
   }
 
+  isProcessed(value: string): boolean {
+    return this.#processed.has(value);
+  }
+
   /** Returns the first value that no member has processed. */
   findUnprocessed(values: Iterable<string>): string | undefined {
     for (const value of values) if (!this.#processed.has(value)) return value;

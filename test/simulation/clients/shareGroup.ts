@@ -37,8 +37,9 @@ export class ShareGroup {
   constructor(host: ClientHost, inspector: ClusterInspector, options: ShareGroupOptions) {
     this.#host = host;
     this.#options = options;
-    if (options.deadLetterTopic !== undefined)
-      this.#deadLetters = new DeadLetterChecker(inspector, options.deadLetterTopic);
+    const { deadLetterTopic } = options;
+    if (deadLetterTopic !== undefined)
+      this.#deadLetters = new DeadLetterChecker(inspector, { ...options, deadLetterTopic });
   }
 
   /** Sets the group's configs before any member joins. */
@@ -77,18 +78,25 @@ export class ShareGroup {
     this.#churn();
   }
 
+  /** Delays the faults until the group writes dead letters. Otherwise it rarely starts before they end. */
+  get isReady(): boolean {
+    return this.#deadLetters?.pollProgress() ?? true;
+  }
+
   /** Stops the membership changes. */
   finish(): void {
     this.#finishing = true;
   }
 
+  /** The recovery reads this after every step, so it must not decode the logs. */
   get isConsumed(): boolean {
+    if (this.#deadLetters !== undefined) return this.#deadLetters.pollCompletion();
     return this.#firstUnprocessed === undefined;
   }
 
   checkFinalState(): void {
     check(this.isConsumed, `${this.#options.group} never processed ${this.#firstUnprocessed}`);
-    this.#deadLetters?.checkOrigins();
+    this.#deadLetters?.checkFinalState((value) => this.#checker.isProcessed(value));
   }
 
   close(): void {
@@ -96,9 +104,7 @@ export class ShareGroup {
   }
 
   get #firstUnprocessed(): string | undefined {
-    const deadLetters = this.#deadLetters?.readValues();
-    const values = [...this.#host.records.observedValues(this.#options.topic)];
-    return this.#checker.findUnprocessed(values.filter((value) => !deadLetters?.has(value)));
+    return this.#checker.findUnprocessed(this.#host.records.observedValues(this.#options.topic));
   }
 
   #churn(): void {

@@ -175,7 +175,7 @@ export class Workload {
   }
 
   get isReady(): boolean {
-    return this.#producers.length > 0;
+    return this.#producers.length > 0 && this.#shareGroup?.isReady !== false;
   }
 
   /** Stops generating load and membership changes. Pending records are still delivered and read. */

@@ -74,6 +74,12 @@ export const deadLetterMutations: readonly Mutation[] = [
     scenario: { file: 'share-dead-letters-unreplicated.txt', symptom: /dead-letters dlq.orders-0\n +none/ },
   },
   {
+    name: 'dead letters beyond the first of a batch are not written',
+    file: 'cluster/broker/share/deadLetterWriter.ts',
+    find: 'encodeBatch({ records })',
+    replace: 'encodeBatch({ records: records.slice(0, 1) })',
+  },
+  {
     name: 'dead letter counts as written before it is replicated',
     file: 'cluster/broker/share/deadLetterWriter.ts',
     find: 'acks: -1',
