@@ -28,13 +28,17 @@ function createProjectStage({
   topic,
   topicEncoders,
   l10n,
-  produceOptions,
+  produceOptions: { signal },
 }: StageContext): PublishStage {
+  // The send reports the cancellation.
+  const ignoreCancellation = (error: unknown): undefined => {
+    if (!signal?.aborted) throw error;
+  };
   let isChecked = false;
   return async (batch) => {
     if (isChecked) return batch;
     const check = topicEncoders?.checkTopic() ?? service.profile.projectGuard?.checkTopic({ topic, l10n });
-    const conflict = check && (await runAfter(check, produceOptions.signal, () => check).catch(() => {}));
+    const conflict = check && (await runAfter(check, signal, () => check).catch(ignoreCancellation));
     if (conflict) throw new LineError(batch[0]?.line ?? 1, '{0}', conflict.text).withRemedies(conflict.code);
     isChecked = true;
     return batch;
