@@ -138,7 +138,7 @@ function retainFiles(job: Job, retained: readonly string[]): Job {
 
 /** A file belongs to the first job that matches it. */
 function listJobs(): readonly Job[] {
-  const seeded = '{cluster,transactions,*Group,fastRejoin,smallCache,quorum,mutationSeeds}';
+  const seeded = '{cluster,transactions,*Group,fastRejoin,smallCache,quorum,mutationSeeds,deadLetters}';
   const workbenchFiles = new Set([
     ...slowestWorkbenchFiles.map((name) => `test/e2e/${name}.test.ts`),
     ...findTests(['e2e/*']),

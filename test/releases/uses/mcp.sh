@@ -48,6 +48,10 @@ tool run '{"path":"check.kafka"}'
 tool cluster '{"action":"reset"}' > /dev/null && bytes loans $brokers
 tool fault '{"command":"fault Produce TOPIC_AUTHORIZATION_FAILED"}'
 
+## MCP applies the cluster file to its own cluster
+mcp_project
+tool cluster '{"action":"apply"}'
+
 ## MCP resets while the user's stored cluster runs
 start_project --data-dir data; echo precious | eddy publish loans
 mcp; tool cluster '{"action":"start"}' > /dev/null

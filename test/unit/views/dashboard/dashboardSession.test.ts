@@ -464,7 +464,7 @@ describe('DashboardSession', () => {
     await openPage();
     cluster.produceHangs = true;
     const publishing = send({ type: 'publish', id: 'three', draft });
-    await new Promise((resolve) => setImmediate(resolve));
+    await setImmediate();
     await send({ type: 'cancelPublish', id: 'another' });
     await send({ type: 'cancelPublish', id: 'three' });
     await publishing;
@@ -530,9 +530,9 @@ describe('DashboardSession', () => {
   it('publishes on a schedule until stopped, as a single history entry', async () => {
     await openPage();
     await send({ type: 'schedule', id: 's', draft: { ...draft, copies: 2, every: '3s' } });
-    await new Promise((resolve) => setImmediate(resolve));
+    await setImmediate();
     for (const tick of ticks) tick();
-    await new Promise((resolve) => setImmediate(resolve));
+    await setImmediate();
     const { schedule } = last('schedule');
     assert.deepEqual([schedule?.intervalMs, schedule?.sent], [3_000, 4]);
     assert.equal(last('sends').sends.length, 1);
@@ -558,7 +558,7 @@ describe('DashboardSession', () => {
       await openPage();
       cluster.produceHangs = true;
       const sending = send({ type: 'publish', id: 'p', draft: order });
-      await new Promise((resolve) => setImmediate(resolve));
+      await setImmediate();
       await send({ type: 'cancelPublish', id: 'p' });
       await sending;
       assert.equal(last('sends').sends[0]?.error?.name, 'CANCELLED');
@@ -568,9 +568,9 @@ describe('DashboardSession', () => {
     it('starts a schedule with it, and continues the counter', async () => {
       await openPage();
       await send({ type: 'schedule', id: 's', draft: { ...order, every: '3s' } });
-      await new Promise((resolve) => setImmediate(resolve));
+      await setImmediate();
       for (const tick of ticks) tick();
-      await new Promise((resolve) => setImmediate(resolve));
+      await setImmediate();
       await send({ type: 'stopSchedule' });
       assert.deepEqual([last('sends').sends[0]?.key, last('nextIds').changes[0]?.nextId], ['o-5', 'o-7']);
     });
@@ -580,11 +580,11 @@ describe('DashboardSession', () => {
     await openPage();
     cluster.produceHangs = true;
     await send({ type: 'schedule', id: 's', draft: { ...draft, every: '3s' } });
-    await new Promise((resolve) => setImmediate(resolve));
+    await setImmediate();
     await send({ type: 'stopSchedule' });
     assert.deepEqual([last('schedule').schedule?.isStopping, ticks.length], [true, 0]);
     await send({ type: 'cancelPublish', id: 's' });
-    await new Promise((resolve) => setImmediate(resolve));
+    await setImmediate();
     assert.deepEqual([last('schedule').schedule, last('sends').finished], [null, 's']);
     assert.equal(last('sends').sends[0]?.error?.name, 'CANCELLED');
   });
@@ -594,9 +594,9 @@ describe('DashboardSession', () => {
     await send({ type: 'schedule', id: 's', draft: { ...draft, copies: 1, every: '3s' } });
     await send({ type: 'practice', watch, protocol: 'classic', count: 2 });
     session.setVisible(false);
-    await new Promise((resolve) => setImmediate(resolve));
+    await setImmediate();
     for (const tick of ticks) tick();
-    await new Promise((resolve) => setImmediate(resolve));
+    await setImmediate();
     assert.deepEqual(
       activities.running.map(({ activity }) => activity),
       [
@@ -681,10 +681,10 @@ describe('DashboardSession', () => {
     await openPage();
     cluster.isDown = true;
     await send({ type: 'schedule', id: 's', draft: { ...draft, every: '3s' } });
-    await new Promise((resolve) => setImmediate(resolve));
+    await setImmediate();
     for (let round = 0; round < 4; round++) {
       for (const tick of ticks) tick();
-      await new Promise((resolve) => setImmediate(resolve));
+      await setImmediate();
     }
     assert.equal(ticks.length, 0);
     const finished = posted.findLastIndex((item) => item.type === 'sends' && item.finished === 's');

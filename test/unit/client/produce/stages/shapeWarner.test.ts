@@ -23,6 +23,7 @@ async function listWarnings(
       resume() {},
       async close() {},
     }),
+    profile: { id: 'test', name: 'Test', bootstrapServers: [] },
     listOwnRanges: async () => [],
   };
   const warnings: string[] = [];

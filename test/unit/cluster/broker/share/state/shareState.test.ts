@@ -28,7 +28,11 @@ describe('share state', () => {
   });
 
   it('rejects acknowledgements before the state is loaded', () => {
-    const host = { timers: { now: 0 }, getConfigs: () => ({}) } as unknown as LeaderSharePartitionHost;
+    const host = {
+      timers: { now: 0 },
+      getConfigs: () => ({}),
+      createDeadLetterWriter() {},
+    } as unknown as LeaderSharePartitionHost;
     const partition = { leaderEpoch: 0 } as ConstructorParameters<typeof LeaderSharePartition>[2];
     const sharePartition = new LeaderSharePartition(host, 'billing', partition, () => {});
     const results: number[] = [];
