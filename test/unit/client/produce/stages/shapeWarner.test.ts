@@ -14,7 +14,7 @@ async function listWarnings(
   values: readonly (Buffer | null)[],
   { registry = listedRegistry, records = [] as readonly StoredRecord[] } = {},
 ) {
-  const cluster: Pick<ClusterService, 'metadata' | 'offsets' | 'read' | 'listOwnRanges'> = {
+  const cluster: Pick<ClusterService, 'metadata' | 'offsets' | 'read' | 'profile' | 'listOwnRanges'> = {
     metadata: async () => ({ topics: [] }) as never,
     offsets: async () => [{ topic, partition: 0, low: 0, high: records.length }],
     read: async (_options, { onRecords }) => ({
