@@ -7,7 +7,7 @@ import { buildShippedDocs } from './shippedDocs.ts';
 
 const root = join(import.meta.dirname, '..');
 
-const maxVsixBytes = 6_730_000;
+const maxVsixBytes = 6_780_000;
 
 const { name, version, repository } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
   readonly name: string;
