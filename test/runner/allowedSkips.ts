@@ -72,6 +72,12 @@ export const allowedSkips: readonly AllowedSkip[] = [
   },
   {
     file: 'test/conformance/eddy/publishWait.test.ts',
+    title: 'prints no skip after a crash',
+    clusters: kafkaClusters,
+    reason: 'Only Eddy records the deliveries of a message.',
+  },
+  {
+    file: 'test/conformance/eddy/publishWait.test.ts',
     title: 'notes that a share group',
     clusters: oldKafkaClusters,
     reason: 'Share groups need Kafka 4.',

@@ -123,7 +123,14 @@ describe('the progress of Spring consumers', function () {
           calls: 10,
           isFine: false,
           waiting: 0,
-          fact: { type: 'redeliveredAndCommitted', offset: 0, count: 10, at: 0, reason: 'seek' },
+          fact: {
+            type: 'redeliveredAndCommitted',
+            offset: 0,
+            count: 10,
+            at: 0,
+            reason: 'seek',
+            hasSeek: true,
+          },
         },
       );
     });
