@@ -200,7 +200,7 @@ interface FileCase {
   readonly hasRegistry?: false;
   /** By default, the topic exists and is empty. */
   readonly topicState?: 'missing' | 'filled';
-  /** If undefined, the message is stored. `APPLY` stands for the front end's way to apply the file. */
+  /** If undefined, the message is stored. `APPLY` represents the front end's way to apply the file. */
   readonly error?: string;
   /** True if the error does not stop a tombstone, which needs no subject. */
   readonly allowsTombstone?: true;

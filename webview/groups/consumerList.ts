@@ -52,7 +52,7 @@ function renderConsumerTable(input: ConsumersInput): TemplateResult {
     </div>`;
 }
 
-/** Kafka has no value for an unlimited retention of offsets, so the largest one stands for it. */
+/** Kafka has no value for an unlimited retention of offsets, so the largest one represents it. */
 const unlimitedMinutes = 2 ** 31 - 1;
 
 function describeOffsetsRetention(
