@@ -8,7 +8,7 @@ import { listAncestors } from '../../base/files/listAncestors.ts';
 import { type ClusterFile, clusterFilePath } from '../../services/project/clusterFile.ts';
 import { describeIgnoredFiles } from '../../services/project/describeIgnoredFiles.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
-import type { FileDeclarations } from '../../services/project/parseClusterFile.ts';
+import type { FileDeclarations } from '../../services/project/parseDeclarations.ts';
 import { requireValidEntries } from '../../services/project/topicDeclaration.ts';
 import { readTextFile } from '../../services/run/textFile.ts';
 import type { UnusedClusterFile } from '../../views/sidebar/unusedClusterFileNodes.ts';

@@ -9,7 +9,7 @@ import type { RecordSide } from '../../formats/schema/wire.ts';
 import { clusterFilePath } from './clusterFile.ts';
 import type { TargetCluster } from './clusterPlan.ts';
 import type { LoadedClusterFile } from './loadClusterFile.ts';
-import type { FileDeclarations, FileProblemLine } from './parseClusterFile.ts';
+import type { FileDeclarations, FileProblemLine } from './parseDeclarations.ts';
 import { describeFileProblem } from './topicDeclaration.ts';
 
 export type DeclaringFile = LoadedClusterFile & Partial<FileDeclarations>;

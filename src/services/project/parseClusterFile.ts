@@ -4,6 +4,7 @@ import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
 import { LineIndex } from '../../base/text/lineIndex.ts';
 import {
   getMember,
+  type JsonMember,
   type JsonNode,
   type JsonString,
   parseJsonWithComments,
@@ -64,51 +65,6 @@ export function parseClusterFile(text: string, l10n: Localizer = englishLocalize
   };
 }
 
-/** The part of a cluster file that publishing follows, also while the file has errors. */
-export interface FileDeclarations {
-  /** With errors, it has only the valid keys, and the valid entries of `topics` and `schemas`. */
-  readonly content: ClusterFile;
-  readonly isValid: boolean;
-  /** A problem of each topic that has an invalid entry. */
-  readonly problemsByTopic: ReadonlyMap<string, FileProblemLine>;
-  /** Set if a problem can hide any declaration, such as a syntax error or an unknown top-level key. */
-  readonly fatalProblem: FileProblemLine | undefined;
-}
-
-export type FileProblemLine = Pick<ClusterFileProblem, 'line' | 'message'>;
-
-/** @param file the result of `readTextFile` */
-export function parseDeclarations(
-  file: { readonly text: string } | { readonly failure: string },
-  l10n: Localizer,
-): FileDeclarations {
-  const problemsByTopic = new Map<string, FileProblemLine>();
-  if ('failure' in file)
-    return { content: {}, isValid: false, problemsByTopic, fatalProblem: { line: 1, message: file.failure } };
-  const { content, problems } = parseClusterFile(file.text, l10n);
-  if (content !== undefined) return { content, isValid: true, problemsByTopic, fatalProblem: undefined };
-  const { node } = parseJsonWithComments(file.text);
-  const isIn = ({ start }: ClusterFileProblem, from: JsonNode, to: JsonNode): boolean =>
-    from.start <= start && start < to.end;
-  const sections = listMembers(node).filter(
-    ({ name, value }) => value.type === 'object' || !['topics', 'schemas'].includes(name.value),
-  );
-  const fatalProblem = problems.find((problem) => !sections.some(({ value }) => isIn(problem, value, value)));
-  const readValid = (parent: JsonNode | undefined, toTopic?: (name: string) => string) =>
-    Object.fromEntries(
-      listMembers(parent).flatMap(({ name, value }) => {
-        const problem = problems.find((candidate) => isIn(candidate, name, value));
-        if (problem && toTopic) problemsByTopic.set(toTopic(name.value), problem);
-        return problem ? [] : [[name.value, toValue(value)]];
-      }),
-    );
-  const schemas = readValid(node && getMember(node, 'schemas'), (name) => name.replace(/-(key|value)$/, ''));
-  const topics = readValid(node && getMember(node, 'topics'), (name) => name);
-  const validParts = { ...readValid(node), topics, schemas } as ClusterFile;
-  return { content: validParts, isValid: false, problemsByTopic, fatalProblem };
-}
-
-/** Translates the problems, and adds their line numbers. */
 export function formatProblems(
   text: string,
   problems: readonly JsonProblem[],
@@ -178,7 +134,7 @@ function findMissingReferences(file: JsonNode): readonly JsonProblem[] {
   });
 }
 
-function listMembers(node: JsonNode | undefined) {
+export function listMembers(node: JsonNode | undefined): readonly JsonMember[] {
   return node?.type === 'object' ? node.members : [];
 }
 
@@ -193,7 +149,7 @@ function listVersions(entry: JsonNode): readonly JsonNode[] {
 }
 
 /** An integer beyond 2^53, such as Kafka's `Long.MAX_VALUE`, becomes a string so that it keeps its digits. */
-function toValue(node: JsonNode): unknown {
+export function toValue(node: JsonNode): unknown {
   if (node.type === 'object')
     return Object.fromEntries(node.members.map(({ name, value }) => [name.value, toValue(value)]));
   if (node.type === 'array') return node.items.map(toValue);

@@ -2,7 +2,7 @@
 import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
 import { readTextFile } from '../run/textFile.ts';
 import { getProjectRoot, type LoadedClusterFile } from './loadClusterFile.ts';
-import { type FileDeclarations, parseDeclarations } from './parseClusterFile.ts';
+import { type FileDeclarations, parseDeclarations } from './parseDeclarations.ts';
 import { recoverPorts } from './recoverPorts.ts';
 
 /** Returns undefined without a path. After a syntax error, the content has the ports if they are clear. */

@@ -3,7 +3,7 @@ import { UsageError } from '../../base/errors.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterProfile, NewTopic } from '../../client/model.ts';
 import { type ClusterFile, clusterFilePath } from './clusterFile.ts';
-import type { FileDeclarations, FileProblemLine } from './parseClusterFile.ts';
+import type { FileDeclarations, FileProblemLine } from './parseDeclarations.ts';
 
 /** Returns undefined if the file does not declare the topic. The result has only the declared values. */
 export function findDeclaredValues(

@@ -23,7 +23,7 @@ export { listServicePorts } from '../project/compose/listServicePorts.ts';
 export { describeAsClusterFile } from '../project/describeAsClusterFile.ts';
 export { formatClusterFile } from '../project/formatClusterFile.ts';
 export { mergeCluster } from '../project/mergeCluster.ts';
-export { parseDeclarations } from '../project/parseClusterFile.ts';
+export { parseDeclarations } from '../project/parseDeclarations.ts';
 export { describeEntry, isRemoval } from '../project/resolveEntries.ts';
 
 export const configChecks = { broker: validateBrokerConfig, topic: validateTopicConfig };

@@ -1,7 +1,7 @@
 /** Tests which topics an error in the cluster file affects. */
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { parseDeclarations } from '../../../../src/services/project/parseClusterFile.ts';
+import { parseDeclarations } from '../../../../src/services/project/parseDeclarations.ts';
 
 const parse = (text: string) => parseDeclarations({ text }, englishLocalizer);
 
@@ -37,6 +37,15 @@ describe('parseDeclarations', () => {
       parseDeclarations({ failure: 'Denied.' }, englishLocalizer).fatalProblem?.message,
       'Denied.',
     );
+  });
+
+  it('parses again only after the text or the language has changed', () => {
+    const text = '{"topics":{"a":1}}';
+    const first = parse(text);
+    assert.equal(parse(text), first);
+    const translated = parseDeclarations({ text }, { ...englishLocalizer, t: () => '번역' });
+    assert.equal(translated.problemsByTopic.get('a')?.message, '번역');
+    assert.deepEqual(parse('{"topics":{"a":{}}}').content, { topics: { a: {} } });
   });
 
   it('keeps the valid keys and entries', () => {
