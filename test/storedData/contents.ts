@@ -4,8 +4,13 @@
  * the subject `orders-value`. The fixtures of `releases` have that subject and the topic `payments`.
  */
 
-/** The releases for which `write.ts` has written a fixture in each form. */
-export const releases = ['0.8.0', '0.13.0', '0.14.0', '0.17.0'];
+/** The data format of each release for which `write.ts` has written a fixture in each form. */
+export const releases: Readonly<Record<string, number>> = {
+  '0.8.0': 1,
+  '0.13.0': 1,
+  '0.14.0': 1,
+  '0.17.0': 1,
+};
 /** A data directory after a clean shutdown, one after a crash, and the save of a cluster in memory. */
 export const storedForms = ['stopped', 'killed', 'memory'] as const;
 export type StoredForm = (typeof storedForms)[number];

@@ -18,6 +18,7 @@ import {
   groupId,
   orders,
   payments,
+  releases,
   type StoredForm,
   storedForms,
 } from './contents.ts';
@@ -34,6 +35,7 @@ const configs = {
 
 const checkout = resolve(process.argv[2] ?? '.');
 const { version } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
+assert.ok(version in releases, `Add ${version} to the releases in contents.ts first.`);
 for (const form of storedForms) await writeFixture(form);
 
 async function writeFixture(form: StoredForm): Promise<void> {
@@ -48,7 +50,7 @@ async function writeFixture(form: StoredForm): Promise<void> {
   if (form === 'memory') await send(worker, { type: 'saveSnapshot', path: join(directory, 'saved') });
   if (form === 'stopped') await send(worker, { type: 'stop', cause: 'stop' });
   await worker.terminate();
-  pack(directory, `format-1-${version}-${form}`);
+  pack(directory, `format-${releases[version]}-${version}-${form}`);
   rmSync(directory, { recursive: true });
 }
 

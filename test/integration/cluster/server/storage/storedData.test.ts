@@ -73,10 +73,10 @@ describe('stored data', () => {
     await assertAllDataAndSchemas(await start(await convertSave(), { schemaRegistryPort: 0 }));
   });
 
-  for (const release of releases)
+  for (const [release, format] of Object.entries(releases))
     for (const form of storedForms)
       it(`loads the messages, transactions, offsets and schemas of release ${release}: ${form}`, async () => {
-        unpack(`format-1-${release}-${form}`, directory());
+        unpack(`format-${format}-${release}-${form}`, directory());
         const source = form === 'memory' ? await convertSave() : directory();
         const cluster = await start(source, { schemaRegistryPort: 0 });
         await assertAllDataAndSchemas(cluster, ['__transaction_state', payments.name]);
