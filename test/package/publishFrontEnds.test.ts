@@ -218,6 +218,12 @@ const fileCases: readonly FileCase[] = [
     error: 'declares the topic .*, which does not exist yet.*APPLY',
   },
   {
+    title: 'names the error in another entry that prevents the creation of a missing topic',
+    toFile: (topic) => `{"topics":{"${topic}":{},\n"other":{"partitons":2}}}`,
+    topicState: 'missing',
+    error: 'does not exist yet. Correct line 2 .*partitons.*APPLY',
+  },
+  {
     title: 'stops at a missing subject',
     toFile: toSchemas,
     error: 'declares the subject .*-value, which is not registered yet.*APPLY',
@@ -399,6 +405,20 @@ for (const hasRegistry of [true, false])
         assert.equal(await exists(topic), missing === 'subject');
       });
 
+    it('publishes to a declared topic after the requests of the check have failed for a while', async () => {
+      await createTopic('retried');
+      writeClusterFile('{"topics":{"retried":{}}}');
+      const input = toInput('retried', 'a');
+      const step = '-- @do: fault Metadata disconnect 8 topic=retried';
+      const path = join(folder, 'retried.kafka');
+      writeFileSync(path, `${step}\n\nPRODUCER\ntopic: retried\nb\n`);
+      const output = await runEddy(input, 'run', path);
+      await runEddy(input, 'fault', 'Metadata', 'disconnect', '8', 'topic=retried');
+      await publishWays.commandLine.publish(input);
+      const values = (await readStored(client, 'retried')).map(({ value }) => String(value));
+      assert.deepEqual(values, ['b', 'a'], output);
+    });
+
     it('ignores the file in a temporary cluster of run --no-file, also on its port', async () => {
       const probe = createServer().listen(0, '127.0.0.1');
       await once(probe, 'listening');
@@ -453,6 +473,7 @@ for (const hasRegistry of [true, false])
         'json',
       );
       assert.match(output, /"partitions": ?4.*"cleanup.policy": ?"compact",\s*"retention.ms": ?"5000"/s);
+      assert.match(output, /using the values that \.eddy\/cluster\.json declares for made/);
       assert.match(await runEddy(input, 'topic', 'create', 'wrong'), /Correct line 1 /);
       assert.equal(await exists('wrong'), false);
     });

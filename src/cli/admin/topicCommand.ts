@@ -25,6 +25,7 @@ import {
 import { executeTopicChange, validateTopicChange } from '../../services/admin/topicChange.ts';
 import { executeTopicDeletion } from '../../services/admin/topicDeletion.ts';
 import { isProjectCluster } from '../../services/clusters/isProjectCluster.ts';
+import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import { findClusterFile } from '../../services/project/loadClusterFile.ts';
 import { readDeclarations } from '../../services/project/readDeclarations.ts';
 import { findDeclaredValues, requireValidEntries } from '../../services/project/topicDeclaration.ts';
@@ -69,6 +70,7 @@ export async function requireTopic(service: ClusterService, name: string): Promi
 async function createTopic(service: ClusterService, request: TopicArguments): Promise<number> {
   const { topic } = request;
   const declared = await readDeclaredValues(service, topic);
+  if (declared !== undefined) printError(`using the values that ${clusterFilePath} declares for ${topic}`);
   const configs = { ...declared?.configs, ...request.set };
   await service.createTopic({
     name: topic,

@@ -113,6 +113,7 @@ export async function withCluster(
   const projectGuard = createFolderGuard({
     folder: process.cwd(),
     path: cluster.file,
+    awaitsRecovery: true,
     isOwn: () => resolved.source === 'the editor window',
     getCluster: () => ({ service, registry }),
     describeApply: (l10n) => describeApplyCommand(cluster, l10n),

@@ -11,6 +11,8 @@ export interface GuardedTopic {
   readonly l10n: Localizer;
   /** If true, the front end can resolve a conflict during the check, for example with a prompt for Apply. */
   readonly allowsFix?: boolean;
+  /** Ends the retries of a request. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** The text of each conflict ends with its remedy. No other cluster than the project's own has conflicts. */

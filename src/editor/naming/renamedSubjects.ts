@@ -106,6 +106,6 @@ async function confirmCopies(
 /** Returns the subjects that Apply registers after the rename. It registers none of a file with errors. */
 async function listDeclared(edits: readonly RenameEdit[]): Promise<readonly string[]> {
   const file = await readEditedDeclarations();
-  const schemas = file?.isValid ? file.content.schemas : undefined;
+  const schemas = file?.firstProblem === undefined ? file?.content.schemas : undefined;
   return [...Object.keys(schemas ?? {}), ...listRenamedSubjects(edits)];
 }

@@ -39,8 +39,11 @@ export function clusterDataCommands(local: LocalCluster, store: SnapshotStore, a
 
 async function reset(local: LocalCluster, applyFirst: ApplyFirst): Promise<void> {
   // A file with errors cannot be applied, so the applied seed files run.
-  const { content, isValid = true } = (await readEditedDeclarations()) ?? {};
-  if (isValid && !isDeepStrictEqual(content?.seed ?? [], local.projectFile?.content.seed ?? [])) {
+  const { content, firstProblem } = (await readEditedDeclarations()) ?? {};
+  if (
+    firstProblem === undefined &&
+    !isDeepStrictEqual(content?.seed ?? [], local.projectFile?.content.seed ?? [])
+  ) {
     const reason = vscode.l10n.t('The list of seed files has changed. Apply it before the reset.');
     if (!(await applyFirst(reason))) return;
   }

@@ -9,7 +9,8 @@ import { findClusterFile } from '../project/loadClusterFile.ts';
 import { readDeclarations } from '../project/readDeclarations.ts';
 import { hasLoopbackAddress, isProjectCluster } from './isProjectCluster.ts';
 
-export interface FolderGuardOptions extends Pick<GuardedProject, 'getCluster' | 'describeApply'> {
+export interface FolderGuardOptions
+  extends Pick<GuardedProject, 'awaitsRecovery' | 'getCluster' | 'describeApply'> {
   readonly folder: string;
   /** Replaces the nearest file. */
   readonly path?: string | undefined;

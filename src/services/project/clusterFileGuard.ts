@@ -1,8 +1,11 @@
 /** Stops publishing to the project's own cluster while it lacks a declared topic or subject. */
+import { retry } from '../../base/async/retry.ts';
 import { errorMessage } from '../../base/errors.ts';
 import type { Localizer } from '../../base/localizer.ts';
+import { toKafkaError } from '../../client/errors.ts';
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import type { GuardedTopic, ProjectGuard } from '../../client/produce/projectGuard.ts';
+import { deliveryTimeoutMs } from '../../client/produce/send/recordSender.ts';
 import { listOverrides, type SchemaConflict } from '../../formats/messages/chooseSchema.ts';
 import { LineError } from '../../formats/messages/lineError.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
@@ -16,6 +19,8 @@ export type DeclaringFile = LoadedClusterFile & Partial<FileDeclarations>;
 
 /** A front end's file, and its wording of the remedies. */
 export interface GuardedProject {
+  /** True if the front end sends with this option of `ProduceOptions`. */
+  readonly awaitsRecovery?: boolean;
   getCluster(): TargetCluster;
   /** Returns the current content, or undefined without a file. */
   readFile(l10n: Localizer): Promise<DeclaringFile | undefined>;
@@ -45,7 +50,7 @@ export class ClusterFileGuard implements ProjectGuard {
     const problem = file.problemsByTopic?.get(topic);
     try {
       if (problem !== undefined) return await this.#reportProblem(file, problem, target);
-      if (!Object.hasOwn(file.content.topics ?? {}, topic) || !(await this.#isMissing(topic)))
+      if (!Object.hasOwn(file.content.topics ?? {}, topic) || !(await this.#isMissing(file, target)))
         return undefined;
       // Applying the file would create the topic, but the next message would still need a registry.
       const needsRegistry = this.#project.apply === undefined && listSubjects(file, topic).length > 0;
@@ -126,11 +131,11 @@ export class ClusterFileGuard implements ProjectGuard {
     const obstacle = lacksRegistry ? project.describeNoRegistry(file, l10n) : undefined;
     if (obstacle === undefined && allowsFix && (await project.apply?.(reason, topic)))
       return await repeatCheck({ topic, l10n });
-    return {
-      code: 'notApplied',
-      text: `${reason} ${obstacle ?? project.describeApply(l10n, file)}`,
-      remedies: [],
-    };
+    const sentences = [reason];
+    // Only a valid file can be applied.
+    if (file.firstProblem) sentences.push(describeFileProblem(file.firstProblem, l10n));
+    sentences.push(obstacle ?? project.describeApply(l10n, file));
+    return { code: 'notApplied', text: sentences.join(' '), remedies: [] };
   }
 
   async #reportProblem(
@@ -147,10 +152,24 @@ export class ClusterFileGuard implements ProjectGuard {
     return this.#project.isProjectCluster(file).catch(() => true);
   }
 
-  async #isMissing(topic: string): Promise<boolean> {
+  /** Retries as long as the front end's sends do, so that a fault which they survive stops no message. */
+  async #isMissing(
+    file: DeclaringFile,
+    { topic, signal = new AbortController().signal }: GuardedTopic,
+  ): Promise<boolean> {
     const { service } = this.#project.getCluster();
-    if ((await service.metadata([topic])).topics.some(({ name }) => name === topic)) return false;
-    return (await explainDeniedTopics(service, [topic])) === undefined;
+    const check = async (): Promise<boolean> => {
+      if ((await service.metadata([topic])).topics.some(({ name }) => name === topic)) return false;
+      return (await explainDeniedTopics(service, [topic])) === undefined;
+    };
+    const isRetriable = (error: unknown): boolean => toKafkaError(error).retriable;
+    try {
+      return await check();
+    } catch (error) {
+      if (!isRetriable(error) || !(await this.#mayBeProjectCluster(file))) throw error;
+      const timeoutMs = this.#project.awaitsRecovery ? deliveryTimeoutMs : 0;
+      return await retry(check, { timeoutMs, delayMs: 100, signal, isRetriable });
+    }
   }
 
   async #isRegistered(subject: string): Promise<boolean> {

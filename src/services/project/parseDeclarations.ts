@@ -8,7 +8,8 @@ import { type ClusterFileProblem, listMembers, parseClusterFile, toValue } from 
 export interface FileDeclarations {
   /** With errors, it has only the valid keys, and the valid entries of `topics` and `schemas`. */
   readonly content: ClusterFile;
-  readonly isValid: boolean;
+  /** Undefined if the file is valid. */
+  readonly firstProblem: FileProblemLine | undefined;
   /** A problem of each topic that has an invalid entry. */
   readonly problemsByTopic: ReadonlyMap<string, FileProblemLine>;
   /** Set if a problem can hide any declaration, such as a syntax error or an unknown top-level key. */
@@ -27,7 +28,7 @@ export function parseDeclarations(
 ): FileDeclarations {
   if ('failure' in file) {
     const fatalProblem = { line: 1, message: file.failure };
-    return { content: {}, isValid: false, problemsByTopic: new Map(), fatalProblem };
+    return { content: {}, firstProblem: fatalProblem, problemsByTopic: new Map(), fatalProblem };
   }
   const { text } = file;
   if (lastParsed?.text !== text || lastParsed.l10n !== l10n)
@@ -38,7 +39,8 @@ export function parseDeclarations(
 function parseText(text: string, l10n: Localizer): FileDeclarations {
   const problemsByTopic = new Map<string, FileProblemLine>();
   const { content, problems } = parseClusterFile(text, l10n);
-  if (content !== undefined) return { content, isValid: true, problemsByTopic, fatalProblem: undefined };
+  if (content !== undefined)
+    return { content, firstProblem: undefined, problemsByTopic, fatalProblem: undefined };
   const { node } = parseJsonWithComments(text);
   const sections = listMembers(node).filter(
     ({ name, value }) => value.type === 'object' || !['topics', 'schemas'].includes(name.value),
@@ -59,5 +61,5 @@ function parseText(text: string, l10n: Localizer): FileDeclarations {
   const schemas = readValid(node && getMember(node, 'schemas'), (name) => name.replace(/-(key|value)$/, ''));
   const topics = readValid(node && getMember(node, 'topics'), (name) => name);
   const validParts = { ...readValid(node), topics, schemas } as ClusterFile;
-  return { content: validParts, isValid: false, problemsByTopic, fatalProblem };
+  return { content: validParts, firstProblem: sorted[0], problemsByTopic, fatalProblem };
 }

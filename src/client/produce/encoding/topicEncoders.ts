@@ -39,6 +39,8 @@ export interface EncodedTopic extends EncoderContext {
   readonly isPreview?: boolean;
   /** Shares the read of the topic with the partitioner and the warnings. */
   readonly evidence?: TopicEvidence | undefined;
+  /** Ends the retries of the check against the cluster file. */
+  readonly signal?: AbortSignal | undefined;
   readonly topic: string;
   onWarning?(text: string, remedies?: readonly Remedy[]): void;
 }

@@ -33,7 +33,7 @@ import { SendError } from './sendError.ts';
 import { SendProgress } from './sendProgress.ts';
 
 /** A record fails if it cannot be delivered within this time. */
-const deliveryTimeoutMs = 15_000;
+export const deliveryTimeoutMs = 15_000;
 /**
  * How long to wait for a topic that does not exist. The metadata request may cause the broker to auto-create
  * it.

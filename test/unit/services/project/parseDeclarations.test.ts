@@ -49,10 +49,10 @@ describe('parseDeclarations', () => {
   });
 
   it('keeps the valid keys and entries', () => {
-    const { content, isValid } = parse(
+    const { content, firstProblem } = parse(
       '{"port":1234,"brokers":"x","topics":{"a":{"partitions":2},"b":1},"schemas":{"a-value":"a.avsc"}}',
     );
-    assert.equal(isValid, false);
+    assert.match(firstProblem?.message ?? '', /brokers/);
     assert.deepEqual(content, {
       port: 1234,
       topics: { a: { partitions: 2 } },
