@@ -38,7 +38,8 @@ function parseWords(nodes: readonly NodeStatus[], words: readonly string[]): Fau
     return parseWords(nodes, ['fault', ...words]);
   } catch (error) {
     // The first word may also be a misspelt command, such as `kil`.
-    throw new UsageError(`${errorMessage(error)}. For the other faults, run "eddy fault --help"`);
+    const reason = errorMessage(error).replace(/\.$/, '');
+    throw new UsageError(`${reason}. For the other faults, run "eddy fault --help"`);
   }
 }
 

@@ -9,7 +9,7 @@ import type { incrementalAlterConfigsApi } from '../../../formats/protocol/messa
 import type { Decoded, Encodable } from '../../../formats/protocol/schema.ts';
 import { brokerConfigs } from '../config/configDefinitions.ts';
 import type { BrokerConfigs } from '../config/configs.ts';
-import { validateConfigValue } from '../config/configValues.ts';
+import { canonicalValue, validateConfigValue } from '../config/configValues.ts';
 import { topicConfigs } from '../config/topicConfigDefinitions.ts';
 import { ApiError } from './apiError.ts';
 import { type AlterConfigOp, applyOperation, parseOperation } from './configOperation.ts';
@@ -123,7 +123,7 @@ function alterResources<R extends Resource>(
 function buildConfigRecords(state: ControllerState, resource: Resource, after: NewValues): MetadataRecord[] {
   const { resourceType, resourceName } = resource;
   const before = state.image.getConfigs(resourceType, resourceName);
-  const merged = new Map(before);
+  const merged = resourceType === topicResource ? normalizeTopicConfigs(before) : new Map(before);
   for (const [name, value] of after) {
     if (value === null) merged.delete(name);
     else merged.set(name, value);
@@ -148,6 +148,19 @@ function buildConfigRecords(state: ControllerState, resource: Resource, after: N
       type: 'Config',
       value: { resourceType, resourceName, name, value },
     }));
+}
+
+/**
+ * Returns the values as clients see them. A stored value can have a spelling that is no longer valid, such as
+ * `compact,`, and a client cannot correct what it does not see.
+ */
+function normalizeTopicConfigs(stored: ReadonlyMap<string, string>): Map<string, string> {
+  return new Map(
+    [...stored].map(([name, value]) => {
+      const definition = topicConfigs.get(name);
+      return [name, definition === undefined ? value : canonicalValue(definition, value)];
+    }),
+  );
 }
 
 function checkTopicName(name: string): void {

@@ -43,10 +43,16 @@ describe('stored configs that have become invalid', () => {
   it('are named by the next change, until it corrects them', async () => {
     const change = { 'streams.rack.aware.assignment.tags': 'a', 'streams.task.offset.interval.ms': '20000' };
     assert.match(
-      (await alterGroup(change)) ?? '',
+      (await alter(group, change)) ?? '',
       /by_duration:P1H for configuration share.auto.offset.reset/,
     );
-    assert.equal(await alterGroup({ ...change, 'share.auto.offset.reset': 'by_duration:PT1H' }), null);
+    assert.equal(await alter(group, { ...change, 'share.auto.offset.reset': 'by_duration:PT1H' }), null);
+  });
+
+  it('prevent a change of a topic only if they are also invalid as described', async () => {
+    const topic = { resourceType: 2, resourceName: 'accounts' };
+    assert.match((await alter(topic, { 'segment.ms': '5000' })) ?? '', /max.decompressed.message.bytes/);
+    assert.equal(await alter(topic, { 'max.decompressed.message.bytes': '1000000' }), null);
   });
 
   async function describeConfig(resource: typeof group, name: string): Promise<string | null | undefined> {
@@ -55,9 +61,12 @@ describe('stored configs that have become invalid', () => {
     return response?.results[0]?.configs[0]?.value;
   }
 
-  async function alterGroup(values: Readonly<Record<string, string>>): Promise<string | null | undefined> {
+  async function alter(
+    resource: typeof group,
+    values: Readonly<Record<string, string>>,
+  ): Promise<string | null | undefined> {
     const configs = Object.entries(values).map(([name, value]) => ({ name, value, configOperation: 0 }));
-    const resources = [{ ...group, configs }];
+    const resources = [{ ...resource, configs }];
     const response = await requestOnce(`127.0.0.1:${cluster.port}`, incrementalAlterConfigsApi, 1, {
       resources,
     });
