@@ -153,6 +153,10 @@ export class ClusterClient implements ClusterService {
     return response?.ranges ?? this.#sentRanges.list(topic);
   }
 
+  get hasResponded(): boolean {
+    return Boolean(this.#opened?.pool.brokers.length);
+  }
+
   get isGroupListPartial(): boolean {
     return this.#opened?.isGroupListPartial === true;
   }

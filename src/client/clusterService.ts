@@ -37,6 +37,8 @@ export interface ClusterService {
   readonly profile: ClusterProfile;
   /** True if a broker failed to return its part of the last group list. */
   readonly isGroupListPartial?: boolean;
+  /** True after the first metadata response. Only then can a send wait for a cluster that is down. */
+  readonly hasResponded?: boolean;
 
   /** The admin API: configs, offsets by timestamp, changes to topics and groups, and cluster internals. */
   readonly admin: AdminService;

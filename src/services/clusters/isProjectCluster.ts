@@ -10,14 +10,18 @@ import { readEddyConfigs } from './embedded/probe.ts';
 
 /**
  * Returns true for a local Eddy cluster that was started from the file, or listens on its port.
- * @throws {KafkaError} if an Eddy cluster responds, but a request for its identity fails
+ * @throws {KafkaError} if the cluster has responded, but a request for its identity fails
  */
 export async function isProjectCluster(
   service: ClusterService,
   { path, content }: LoadedClusterFile,
 ): Promise<boolean> {
-  // Publishing reports an unreachable cluster.
-  const control = hasLoopbackAddress(service) ? await service.eddy().catch(() => undefined) : undefined;
+  if (!hasLoopbackAddress(service)) return false;
+  const control = await service.eddy().catch((error: unknown) => {
+    // Publishing reports a cluster that has never responded, but it can wait for any other one.
+    if (service.hasResponded) throw error;
+    return undefined;
+  });
   if (control === undefined) return false;
   try {
     const { brokers } = await service.metadata([]);

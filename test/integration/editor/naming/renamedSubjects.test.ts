@@ -14,7 +14,7 @@ import {
 } from '../../../../src/services/clusters/embedded/dataPaths.ts';
 import { mergeServerOptions } from '../../../../src/services/project/mergeServerOptions.ts';
 import type { RenameEdit } from '../../../../src/services/rename/renamePlan.ts';
-import { resetUser, user } from '../../../unit/editor/fakeVscode.ts';
+import { resetUser, user, workspace } from '../../../unit/editor/fakeVscode.ts';
 import { useTemporaryProjects } from '../../../unit/services/project/compose/temporaryProject.ts';
 
 const { confirmSubjects } = await import('../../../../src/editor/naming/renamedSubjects.ts');
@@ -87,6 +87,7 @@ describe('the confirmation of a rename', () => {
 
   afterEach(async () => {
     resetUser();
+    Object.assign(workspace, { workspaceFolders: undefined });
     await stop();
   });
 
@@ -109,6 +110,18 @@ describe('the confirmation of a rename', () => {
     profile = { name: 'stage', isRemote: true };
     const [isConfirmed, question] = await confirm(undefined, edits, { id: 'stage' });
     assert.deepEqual([isConfirmed, /stage.*copy its subjects/.test(String(question))], [false, true]);
+  });
+
+  it('leaves a subject that the cluster file already declares to Apply, unless the file has an error', async () => {
+    await register('loans-value');
+    const confirmWithFile = (brokers: unknown) => {
+      const text = JSON.stringify({ brokers, schemas: { 'leases-value': 'loan.avsc' } });
+      const fsPath = createProject({ '.eddy/cluster.json': text });
+      Object.assign(workspace, { workspaceFolders: [{ uri: { scheme: 'file', fsPath } }] });
+      return confirm();
+    };
+    assert.deepEqual(await confirmWithFile(1), [true]);
+    assert.deepEqual(await confirmWithFile('many'), [false, copyQuestion]);
   });
 
   it('does not prompt if the running or stopped cluster has no schemas', async () => {
