@@ -19,6 +19,7 @@ type ReadingMember =
       | 'close'
       | 'detectsIdFormat'
       | 'eddy'
+      | 'hasResponded'
       | 'idBytes'
       | 'ownTopics'
       | 'polling'

@@ -419,6 +419,24 @@ for (const hasRegistry of [true, false])
       assert.deepEqual(values, ['b', 'a'], output);
     });
 
+    it('reports a cluster error for a file and for a pipe if the check keeps failing', async () => {
+      writeClusterFile('{"topics":{"faulty":{}}}');
+      writeFileSync(join(folder, 'line.txt'), 'a');
+      await runEddy(toInput('faulty', 'a'), 'fault', 'Metadata', 'disconnect', 'topic=faulty');
+      const servers = ['--bootstrap-servers', client.profile.bootstrapServers.join()];
+      const publish = (file: string) => {
+        const args = [cliPath, 'publish', 'faulty', file, ...servers];
+        const running = promisify(execFile)(process.execPath, args, { cwd: folder });
+        running.child.stdin?.end(file === '-' ? 'a' : undefined);
+        return assert.rejects(running, { code: 3, stderr: /Cannot compare the topic faulty/ });
+      };
+      try {
+        await Promise.all(['line.txt', '-'].map(publish));
+      } finally {
+        await (await client.eddy())?.request({ type: 'healAll' }, 'done');
+      }
+    });
+
     it('ignores the file in a temporary cluster of run --no-file, also on its port', async () => {
       const probe = createServer().listen(0, '127.0.0.1');
       await once(probe, 'listening');

@@ -198,7 +198,7 @@ async function validateAndPublish(publishing: Publishing): Promise<number> {
     if (!(error instanceof LineError)) throw error;
     printError(`${fileName}:${error.line}: ${formatLineError(error)} No message was sent.`);
     printReadings(error);
-    return 1;
+    return getExitCode(error);
   }
   const rereading = { ...reading, isValidated: true, onWarning: () => {}, onFormat: () => {} };
   return await publish({ ...publishing, reading: rereading }, messageCount);
@@ -300,9 +300,15 @@ async function publish(publishing: Publishing, messageCount?: number): Promise<n
   if (sentTombstones > 0) printError(`tombstones (null values): ${sentTombstones} of ${sent}`);
   if (interrupt.signal.aborted) return interruptedExitCode;
   if (failure !== undefined && failure.line === undefined) return isWrongTopic(failure) ? 2 : 3;
-  if (failure !== undefined || lineError !== undefined) return 1;
+  if (failure !== undefined) return 1;
+  if (lineError !== undefined) return getExitCode(lineError);
   const code = (await publishing.reporter?.report()) ?? 0;
   return interrupt.signal.aborted ? interruptedExitCode : code;
+}
+
+/** A failed request of the check against the cluster file is an error of the cluster, and not of the line. */
+function getExitCode({ code }: LineError): number {
+  return code === 'notCompared' ? 3 : 1;
 }
 
 function describeNewTopic(topic: string, otherTopics: readonly string[]): string {

@@ -10,6 +10,7 @@ export type LineErrorCode =
   | 'ambiguousInput'
   | 'notEncodable'
   | 'notApplied'
+  | 'notCompared'
   | 'invalidClusterFile'
   | 'missingEncoder'
   | 'foreignSchemaId'

@@ -66,7 +66,7 @@ export class ClusterFileGuard implements ProjectGuard {
         clusterFilePath,
         errorMessage(error),
       );
-      return { code: 'notApplied', text, remedies: [] };
+      return { code: 'notCompared', text, remedies: [] };
     }
   }
 

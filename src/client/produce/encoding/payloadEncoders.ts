@@ -74,7 +74,7 @@ export function withOverrides(
   const { conflict, format, schema, isExplicit } = encoder;
   if (conflict !== undefined) {
     // A conflict with the cluster file is no fault of the data.
-    const concernsFile = conflict.code === 'notApplied' || conflict.code === 'invalidClusterFile';
+    const concernsFile = ['notApplied', 'notCompared', 'invalidClusterFile'].includes(conflict.code);
     const reported = concernsFile ? new EncodingError(error.line, '{0}', conflict.text) : error;
     return reported.withRemedies(conflict.code, ...conflict.remedies);
   }

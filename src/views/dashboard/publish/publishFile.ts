@@ -219,7 +219,7 @@ async function showLineError(
   const canOpen = openLine !== undefined && path !== undefined;
   const actions = canOpen ? [open, options] : [options];
   const keep = l10n.t('Publish, Keep Partitions');
-  if (error instanceof EncodingError && !['schemaRule', 'notApplied'].includes(error.code))
+  if (error instanceof EncodingError && !['schemaRule', 'notApplied', 'notCompared'].includes(error.code))
     actions.push(unencoded);
   if (error.code === 'unknownPartition') actions.push(keep);
   const choice = await host.notify('error', text, ...actions);

@@ -180,7 +180,7 @@ async function encodeValues(
   } catch (thrown) {
     const guard = target.service.profile.projectGuard;
     const error = (await guard?.explainError({ topic: target.topic, l10n: host.l10n }, thrown)) ?? thrown;
-    if (!(error instanceof EncodingError) || error.code === 'notApplied') throw error;
+    if (!(error instanceof EncodingError) || ['notApplied', 'notCompared'].includes(error.code)) throw error;
     const reason = error.localize(host.l10n);
     const text = values.length === 1 ? reason : host.l10n.t('Message {0}: {1}', messageNumber, reason);
     return (await offerUnencoded(host, text)) ? encode(noEncoders) : undefined;
