@@ -10,6 +10,7 @@ export const releases: Readonly<Record<string, number>> = {
   '0.13.0': 1,
   '0.14.0': 1,
   '0.17.0': 1,
+  '0.18.0': 2,
 };
 /** A data directory after a clean shutdown, one after a crash, and the save of a cluster in memory. */
 export const storedForms = ['stopped', 'killed', 'memory'] as const;
