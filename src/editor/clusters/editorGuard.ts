@@ -1,6 +1,10 @@
 /** Checks the editor's publishing against the workspace's cluster file, and offers Apply. */
 import * as vscode from 'vscode';
-import { hasLoopbackAddress, isProjectCluster } from '../../services/clusters/isProjectCluster.ts';
+import {
+  findEddyControl,
+  hasLoopbackAddress,
+  isProjectCluster,
+} from '../../services/clusters/isProjectCluster.ts';
 import { ClusterFileGuard, describeRegistryRestart } from '../../services/project/clusterFileGuard.ts';
 import type { CommandId } from '../../views/commands/table.ts';
 import type { ClusterConnection } from '../commands/clusterConnection.ts';
@@ -24,7 +28,7 @@ export function createEditorGuard(
       const { service } = getCluster();
       if (project === undefined) return await isProjectCluster(service, file);
       // The window attaches only to a cluster that has its port or its data.
-      return isEmbedded() || (await service.eddy().catch(() => undefined)) !== undefined;
+      return isEmbedded() || (await findEddyControl(service)) !== undefined;
     },
     describeApply: () =>
       vscode.l10n.t(

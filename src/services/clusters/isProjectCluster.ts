@@ -3,6 +3,7 @@ import { realpath } from 'node:fs/promises';
 import { isLoopbackHost } from '../../client/auth/tokenEndpoint.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { parseBrokerAddress } from '../../client/connection/connectionPool.ts';
+import type { EddyControl } from '../../client/eddyControl.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { LoadedClusterFile } from '../project/loadClusterFile.ts';
 import { defaultPort } from '../project/mergeServerOptions.ts';
@@ -17,11 +18,7 @@ export async function isProjectCluster(
   { path, content }: LoadedClusterFile,
 ): Promise<boolean> {
   if (!hasLoopbackAddress(service)) return false;
-  const control = await service.eddy().catch((error: unknown) => {
-    // Publishing reports a cluster that has never responded, but it can wait for any other one.
-    if (service.hasResponded) throw error;
-    return undefined;
-  });
+  const control = await findEddyControl(service);
   if (control === undefined) return false;
   try {
     const { brokers } = await service.metadata([]);
@@ -36,6 +33,19 @@ export async function isProjectCluster(
     // Publishing does not need the permission for the status.
     if (toKafkaError(error).name === 'CLUSTER_AUTHORIZATION_FAILED') return false;
     throw error;
+  }
+}
+
+/**
+ * Returns undefined for other brokers, and for a cluster that has never responded, which the send reports.
+ * @throws {KafkaError} if the cluster has responded before, because a send would wait for it
+ */
+export async function findEddyControl(service: ClusterService): Promise<EddyControl | undefined> {
+  try {
+    return await service.eddy();
+  } catch (error) {
+    if (service.hasResponded) throw error;
+    return undefined;
   }
 }
 

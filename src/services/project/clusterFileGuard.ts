@@ -2,7 +2,7 @@
 import { retry } from '../../base/async/retry.ts';
 import { errorMessage } from '../../base/errors.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import { toKafkaError } from '../../client/errors.ts';
+import { KafkaError, toKafkaError } from '../../client/errors.ts';
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import type { GuardedTopic, ProjectGuard } from '../../client/produce/projectGuard.ts';
 import { deliveryTimeoutMs } from '../../client/produce/send/recordSender.ts';
@@ -60,13 +60,7 @@ export class ClusterFileGuard implements ProjectGuard {
       );
     } catch (error) {
       if (!(await this.#mayBeProjectCluster(file))) return undefined;
-      const text = l10n.t(
-        'Cannot compare the topic {0} with {1}. {2}',
-        topic,
-        clusterFilePath,
-        errorMessage(error),
-      );
-      return { code: 'notCompared', text, remedies: [] };
+      return describeFailedCheck(target, error);
     }
   }
 
@@ -97,6 +91,7 @@ export class ClusterFileGuard implements ProjectGuard {
       return conflict && { ...conflict, remedies: listOverrides(side) };
     } catch (error) {
       if (!(await this.#mayBeProjectCluster(file))) return undefined;
+      if (error instanceof KafkaError) return describeFailedCheck(target, error);
       return { code: 'registryFailure', text: errorMessage(error), remedies: listOverrides(side) };
     }
   }
@@ -126,7 +121,7 @@ export class ClusterFileGuard implements ProjectGuard {
   ): Promise<SchemaConflict | undefined> {
     const { topic, l10n, allowsFix } = target;
     const project = this.#project;
-    if (!(await project.isProjectCluster(file))) return undefined;
+    if (!(await this.#isProjectCluster(file, target))) return undefined;
     const lacksRegistry = needsRegistry && project.getCluster().registry === undefined;
     const obstacle = lacksRegistry ? project.describeNoRegistry(file, l10n) : undefined;
     if (obstacle === undefined && allowsFix && (await project.apply?.(reason, topic)))
@@ -141,27 +136,37 @@ export class ClusterFileGuard implements ProjectGuard {
   async #reportProblem(
     file: DeclaringFile,
     problem: FileProblemLine,
-    { l10n, allowsFix }: GuardedTopic,
+    target: GuardedTopic,
   ): Promise<SchemaConflict | undefined> {
-    if (!(await this.#project.isProjectCluster(file))) return undefined;
+    const { l10n, allowsFix } = target;
+    if (!(await this.#isProjectCluster(file, target))) return undefined;
     if (allowsFix) this.#project.revealProblem?.(file, problem);
     return { code: 'invalidClusterFile', text: describeFileProblem(problem, l10n), remedies: [] };
+  }
+
+  #isProjectCluster(file: DeclaringFile, target: GuardedTopic): Promise<boolean> {
+    return this.#retry(file, target, () => this.#project.isProjectCluster(file));
   }
 
   #mayBeProjectCluster(file: DeclaringFile): Promise<boolean> {
     return this.#project.isProjectCluster(file).catch(() => true);
   }
 
-  /** Retries as long as the front end's sends do, so that a fault which they survive stops no message. */
-  async #isMissing(
-    file: DeclaringFile,
-    { topic, signal = new AbortController().signal }: GuardedTopic,
-  ): Promise<boolean> {
+  #isMissing(file: DeclaringFile, target: GuardedTopic): Promise<boolean> {
+    const { topic } = target;
     const { service } = this.#project.getCluster();
-    const check = async (): Promise<boolean> => {
+    return this.#retry(file, target, async () => {
       if ((await service.metadata([topic])).topics.some(({ name }) => name === topic)) return false;
       return (await explainDeniedTopics(service, [topic])) === undefined;
-    };
+    });
+  }
+
+  /** Retries as long as the front end's sends do, so that a fault which they survive stops no message. */
+  async #retry(
+    file: DeclaringFile,
+    { signal = new AbortController().signal }: GuardedTopic,
+    check: () => Promise<boolean>,
+  ): Promise<boolean> {
     const isRetriable = (error: unknown): boolean => toKafkaError(error).retriable;
     try {
       return await check();
@@ -181,6 +186,16 @@ export function describeRegistryRestart(l10n: Localizer): string {
   return l10n.t(
     'The cluster has no schema registry. Restart it with this file, and without a setting that turns the registry off.',
   );
+}
+
+function describeFailedCheck({ topic, l10n }: GuardedTopic, error: unknown): SchemaConflict {
+  const text = l10n.t(
+    'Cannot compare the topic {0} with {1}. {2}',
+    topic,
+    clusterFilePath,
+    errorMessage(error),
+  );
+  return { code: 'notCompared', text, remedies: [] };
 }
 
 function listSubjects({ content: { schemas = {} } }: DeclaringFile, topic: string): readonly string[] {
