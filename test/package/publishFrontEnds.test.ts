@@ -419,23 +419,34 @@ for (const hasRegistry of [true, false])
       assert.deepEqual(values, ['b', 'a'], output);
     });
 
-    it('reports a cluster error for a file and for a pipe if the check keeps failing', async () => {
-      writeClusterFile('{"topics":{"faulty":{}}}');
-      writeFileSync(join(folder, 'line.txt'), 'a');
-      await runEddy(toInput('faulty', 'a'), 'fault', 'Metadata', 'disconnect', 'topic=faulty');
-      const servers = ['--bootstrap-servers', client.profile.bootstrapServers.join()];
-      const publish = (file: string) => {
-        const args = [cliPath, 'publish', 'faulty', file, ...servers];
-        const running = promisify(execFile)(process.execPath, args, { cwd: folder });
-        running.child.stdin?.end(file === '-' ? 'a' : undefined);
-        return assert.rejects(running, { code: 3, stderr: /Cannot compare the topic faulty/ });
-      };
-      try {
-        await Promise.all(['line.txt', '-'].map(publish));
-      } finally {
-        await (await client.eddy())?.request({ type: 'healAll' }, 'done');
-      }
-    });
+    const outages = [
+      [
+        'the check',
+        '{"topics":{"faulty":{}}}',
+        'Metadata disconnect topic=faulty',
+        /Cannot compare the topic faulty/,
+      ],
+      ['the registry of a declared subject', toSchemas('faulty'), 'registry', /HTTP 503/],
+      ['the registry', '{}', 'registry', /The schema of faulty is unknown.*HTTP 503/],
+    ] as const;
+    for (const [name, clusterFile, fault, stderr] of outages)
+      it(`reports a cluster error for a file and for a pipe if ${name} keeps failing`, async () => {
+        writeClusterFile(clusterFile);
+        writeFileSync(join(folder, 'line.txt'), 'a');
+        await runEddy(toInput('faulty', 'a'), 'fault', ...fault.split(' '));
+        const servers = ['--bootstrap-servers', client.profile.bootstrapServers.join()];
+        const publish = (file: string) => {
+          const args = [cliPath, 'publish', 'faulty', file, ...servers];
+          const running = promisify(execFile)(process.execPath, args, { cwd: folder });
+          running.child.stdin?.end(file === '-' ? 'a' : undefined);
+          return assert.rejects(running, { code: 3, stderr });
+        };
+        try {
+          await Promise.all(['line.txt', '-'].map(publish));
+        } finally {
+          await (await client.eddy())?.request({ type: 'healAll' }, 'done');
+        }
+      });
 
     it('ignores the file in a temporary cluster of run --no-file, also on its port', async () => {
       const probe = createServer().listen(0, '127.0.0.1');

@@ -306,9 +306,9 @@ async function publish(publishing: Publishing, messageCount?: number): Promise<n
   return interrupt.signal.aborted ? interruptedExitCode : code;
 }
 
-/** A failed request of the check against the cluster file is an error of the cluster, and not of the line. */
+/** A failed request to a broker or the registry is an error of the cluster, and not of the line. */
 function getExitCode({ code }: LineError): number {
-  return code === 'notCompared' ? 3 : 1;
+  return code === 'notCompared' || code === 'registryFailure' ? 3 : 1;
 }
 
 function describeNewTopic(topic: string, otherTopics: readonly string[]): string {
