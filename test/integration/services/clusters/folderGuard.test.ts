@@ -58,8 +58,8 @@ describe('the guard of a cluster that is down', () => {
     );
   });
 
-  it('stops publishing in an attached window too', async () => {
-    const { folder, getCluster } = await connectAndStop(true, { topics: { orders: {} }, schemas });
+  it('stops publishing in an attached window, and names the missing topic after the restart', async () => {
+    const { port, folder, getCluster } = await connectAndStop(true, { topics: { orders: {} }, schemas });
     const guard = createEditorGuard(getCluster as never, {} as ClusterProject);
     const workspaceFolders = [{ uri: { scheme: 'file', fsPath: folder } }];
     const original = { ...workspace };
@@ -70,6 +70,9 @@ describe('the guard of a cluster that is down', () => {
       Object.assign(workspace, original);
     });
     await assertNotCompared(guard);
+    const server = await start(port);
+    defer(() => server.close());
+    assert.equal((await guard.checkTopic(target))?.code, 'notApplied');
   });
 
   it('leaves the error to the send if the cluster has never responded', async () => {
