@@ -48,7 +48,7 @@ describe('the guard of a cluster that is down', () => {
   async function assertNotCompared(guard: ProjectGuard): Promise<void> {
     for (const conflict of await check(guard)) {
       assert.equal(conflict?.code, 'notCompared');
-      assert.match(conflict.text, /^Cannot compare the topic orders .*refused/);
+      assert.match(conflict.text, /^Cannot compare the topic orders .*refused the connection/);
     }
   }
 
