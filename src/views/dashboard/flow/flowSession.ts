@@ -39,7 +39,14 @@ import { toFlowCluster } from './toFlowCluster.ts';
 export interface FlowDependencies extends TopicCreationDependencies {
   readonly live: Pick<
     LiveCluster,
-    'snapshot' | 'pollCount' | 'failure' | 'watch' | 'updateDemand' | 'focus' | 'deniedTopics'
+    | 'snapshot'
+    | 'pollCount'
+    | 'startedPollCount'
+    | 'failure'
+    | 'watch'
+    | 'updateDemand'
+    | 'focus'
+    | 'deniedTopics'
   >;
   readonly findings: Pick<LiveFindings, 'state' | 'watch'>;
   readonly flowCode: FlowCodeSource;
@@ -73,8 +80,11 @@ export class FlowSession implements ViewSession {
   #shown: Demand = {};
   /** Set while the view is visible. */
   #subscriptions: readonly Disposable[] | undefined;
-  /** The last poll before the view became visible. Its snapshot may be hours old. */
-  #outdatedPollCount: number | undefined;
+  /**
+   * The last poll that started before the view became visible. Its snapshot may be hours old, or lack the
+   * offsets of the dead-letter topics.
+   */
+  #outdatedPollCount = 0;
   /** The inputs of `#graph`, which are compared by identity. */
   #inputs: readonly unknown[] = [];
   #graph: FlowGraph | undefined;
@@ -99,7 +109,7 @@ export class FlowSession implements ViewSession {
     }
     if (this.#subscriptions !== undefined) return;
     const { live, findings, flowCode } = this.#deps;
-    this.#outdatedPollCount = live.pollCount;
+    this.#outdatedPollCount = live.startedPollCount;
     this.#subscriptions = [
       live.watch((topics, groups) => this.#getDemand(topics, groups)),
       live.deniedTopics.onDidChange(() => this.#update()),
@@ -175,7 +185,7 @@ export class FlowSession implements ViewSession {
     const isFailing = connection !== undefined && live.failure !== undefined;
     // A graph from incomplete data would be replaced within milliseconds, and its nodes would jump.
     const isLoading =
-      snapshot === undefined || live.pollCount === this.#outdatedPollCount || watcher?.state === 'loading';
+      snapshot === undefined || live.pollCount <= this.#outdatedPollCount || watcher?.state === 'loading';
     if (connection !== undefined && isLoading && !isFailing) return;
     const isStale = isFailing || watcher?.state === 'failed';
     const { findings, connect, connectGaps: [connectGap] = [] } = this.#deps.findings.state;

@@ -1,10 +1,13 @@
 /** Tests when the Flow view polls and posts, and its actions, on a fake cluster that is not an Eddy. */
 
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import type { DashboardUpdate } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
 import { declareTopic } from '../../../analysis/workspace/declareTopic.ts';
 import { useFakeClock } from '../../../fakeClock.ts';
+import { findTopic } from '../../../services/flow/flowSamples.ts';
 import { FakeCluster } from '../fakeCluster.ts';
+import { record } from '../messages/recordFixtures.ts';
 import { use } from './fakeFlowCode.ts';
 import { FlowHarness } from './flowHarness.ts';
 
@@ -28,6 +31,18 @@ describe('FlowSession', () => {
   async function openWithMissing(...topics: readonly string[]): Promise<void> {
     flow.code.change({ locations: topics.map((topic) => use('shop', 'writes', topic)) });
     await flow.open();
+  }
+
+  function holdNextResponse(request: 'metadata' | 'describeGroups'): { release(): void } {
+    const { service } = cluster.connection;
+    const send = service[request].bind(service);
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const sendLater = async () => {
+      await promise;
+      return await send();
+    };
+    mock.method(service, request, sendLater, { times: 1 });
+    return { release: resolve };
   }
 
   it('posts one complete graph, and takes the publishers of another Kafka from the code', async () => {
@@ -74,6 +89,39 @@ describe('FlowSession', () => {
     flow.session.sendInitialState();
     await flow.tick();
     assert.deepEqual([flow.updates.length, flow.getNode('payments').state], [1, 'exists']);
+  });
+
+  for (const request of ['metadata', 'describeGroups'] as const) {
+    it(`keeps the dead letters if it is shown again while a poll waits for ${request}`, async () => {
+      cluster.topics.set('orders-dlt', [3]);
+      await cluster.add([record(2, { topic: 'orders-dlt' })]);
+      await Promise.all([flow.open(), clock.advance(1_000)]);
+      const { graph } = flow.last;
+      assert.equal(graph.latestDeadLetters?.length, 1);
+      flow.session.setActiveView('publish');
+      const response = holdNextResponse(request);
+      flow.live.watch(() => ({ topics: ['orders'] }));
+      await clock.advance(0);
+      flow.posted.length = 0;
+      flow.session.setActiveView('flow');
+      flow.session.sendInitialState();
+      response.release();
+      await clock.advance(0);
+      assert.deepEqual(
+        flow.updates.map((update) => update.graph),
+        [graph],
+      );
+    });
+  }
+
+  it('does not wait for a second poll if the running one can still read its topics', async () => {
+    const response = holdNextResponse('metadata');
+    flow.live.watch();
+    flow.session.setActiveView('flow');
+    response.release();
+    holdNextResponse('metadata');
+    await clock.advance(0);
+    assert.equal(findTopic(flow.last.graph, 'orders')?.messageCount, 10);
   });
 
   it('shows the findings, and polls those of another Kafka only while the view is visible', async () => {
