@@ -71,9 +71,9 @@ export class LiveCluster {
   #source: PollSource | undefined;
   #topicDetails = new TopicDetailsCache();
   #demand = mergeDemands([]);
-  /** Increases whenever a poll reads the demand, which each successful poll does at least once. */
-  #startedPollCount = 0;
-  /** The value of `#startedPollCount` that belongs to `#details`. */
+  /** Each successful poll reads the demand at least once. */
+  #demandReadCount = 0;
+  /** The value of `#demandReadCount` that belongs to `#details`. */
   #pollCount = 0;
   #snapshotPollCount = 0;
   #failure: KafkaErrorFields | undefined;
@@ -109,17 +109,20 @@ export class LiveCluster {
     return this.#snapshot;
   }
 
-  /** Increases when a poll has read or confirmed the snapshot, whose parts can remain the same objects. */
+  /**
+   * Increases by at least 1 when a poll has read or confirmed the snapshot, whose parts can remain the same
+   * objects.
+   */
   get pollCount(): number {
     return this.#snapshotPollCount;
   }
 
   /**
-   * A snapshot includes the demand of a new watcher only if `pollCount` is above this value. A poll that is
-   * already running can have read the earlier demand.
+   * Read this value before `watch`. The snapshot includes the new watcher's demand once `pollCount` exceeds
+   * it. A poll that is already running can have read the earlier demand.
    */
-  get startedPollCount(): number {
-    return this.#startedPollCount;
+  get demandReadCount(): number {
+    return this.#demandReadCount;
   }
 
   /** Lets a view with its own poll reuse data that a local Eddy cluster confirms. */
@@ -293,7 +296,7 @@ export class LiveCluster {
       const isCurrent = this.#clusters.current?.service === service && this.#source === source;
       if (!isCurrent || this.#metadata === undefined) return;
       this.#details = details;
-      this.#pollCount = this.#startedPollCount;
+      this.#pollCount = this.#demandReadCount;
       const { cluster } = this.#metadata;
       const maxAgeMs = topicDetailsMaxAgeMs[this.#clusters.remote === undefined ? 'local' : 'remote'];
       const { detailedTopics } = this.#demand;
@@ -349,7 +352,7 @@ export class LiveCluster {
       getDemand: ({ topics }, groups): MergedDemand => {
         const demands = [...this.#watchers].map(({ select }) => select(topics, groups));
         this.#demand = mergeDemands([...demands, getExtraDemand()]);
-        this.#startedPollCount += 1;
+        this.#demandReadCount += 1;
         return this.#demand;
       },
       onMetadata: (cluster) => this.#storeMetadata(service, cluster),

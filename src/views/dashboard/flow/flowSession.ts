@@ -41,7 +41,7 @@ export interface FlowDependencies extends TopicCreationDependencies {
     LiveCluster,
     | 'snapshot'
     | 'pollCount'
-    | 'startedPollCount'
+    | 'demandReadCount'
     | 'failure'
     | 'watch'
     | 'updateDemand'
@@ -81,8 +81,8 @@ export class FlowSession implements ViewSession {
   /** Set while the view is visible. */
   #subscriptions: readonly Disposable[] | undefined;
   /**
-   * The last poll that started before the view became visible. Its snapshot may be hours old, or lack the
-   * offsets of the dead-letter topics.
+   * The last poll that read the demand before the view became visible. Its snapshot may be hours old, or lack
+   * the offsets of the dead-letter topics.
    */
   #outdatedPollCount = 0;
   /** The inputs of `#graph`, which are compared by identity. */
@@ -109,7 +109,7 @@ export class FlowSession implements ViewSession {
     }
     if (this.#subscriptions !== undefined) return;
     const { live, findings, flowCode } = this.#deps;
-    this.#outdatedPollCount = live.startedPollCount;
+    this.#outdatedPollCount = live.demandReadCount;
     this.#subscriptions = [
       live.watch((topics, groups) => this.#getDemand(topics, groups)),
       live.deniedTopics.onDidChange(() => this.#update()),

@@ -58,7 +58,7 @@ describe('the guard of a cluster that is down', () => {
     );
   });
 
-  it('stops publishing in an attached window, and names the missing topic after the restart', async () => {
+  it('stops publishing in an attached window, and reports the missing topic after the restart', async () => {
     const { port, folder, getCluster } = await connectAndStop(true, { topics: { orders: {} }, schemas });
     const guard = createEditorGuard(getCluster as never, {} as ClusterProject);
     const workspaceFolders = [{ uri: { scheme: 'file', fsPath: folder } }];

@@ -1,10 +1,10 @@
 /** Tests when the Flow view polls and posts, and its actions, on a fake cluster that is not an Eddy. */
 
 import assert from 'node:assert/strict';
-import { mock } from 'node:test';
 import type { DashboardUpdate } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
 import { declareTopic } from '../../../analysis/workspace/declareTopic.ts';
 import { useFakeClock } from '../../../fakeClock.ts';
+import { holdNextResponse } from '../../../services/clusters/live/liveHarness.ts';
 import { findTopic } from '../../../services/flow/flowSamples.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { record } from '../messages/recordFixtures.ts';
@@ -31,18 +31,6 @@ describe('FlowSession', () => {
   async function openWithMissing(...topics: readonly string[]): Promise<void> {
     flow.code.change({ locations: topics.map((topic) => use('shop', 'writes', topic)) });
     await flow.open();
-  }
-
-  function holdNextResponse(request: 'metadata' | 'describeGroups'): { release(): void } {
-    const { service } = cluster.connection;
-    const send = service[request].bind(service);
-    const { promise, resolve } = Promise.withResolvers<void>();
-    const sendLater = async () => {
-      await promise;
-      return await send();
-    };
-    mock.method(service, request, sendLater, { times: 1 });
-    return { release: resolve };
   }
 
   it('posts one complete graph, and takes the publishers of another Kafka from the code', async () => {
@@ -99,14 +87,13 @@ describe('FlowSession', () => {
       const { graph } = flow.last;
       assert.equal(graph.latestDeadLetters?.length, 1);
       flow.session.setActiveView('publish');
-      const response = holdNextResponse(request);
+      const release = holdNextResponse(cluster.connection.service, request);
       flow.live.watch(() => ({ topics: ['orders'] }));
       await clock.advance(0);
       flow.posted.length = 0;
       flow.session.setActiveView('flow');
       flow.session.sendInitialState();
-      response.release();
-      await clock.advance(0);
+      await release();
       assert.deepEqual(
         flow.updates.map((update) => update.graph),
         [graph],
@@ -115,12 +102,11 @@ describe('FlowSession', () => {
   }
 
   it('does not wait for a second poll if the running one can still read its topics', async () => {
-    const response = holdNextResponse('metadata');
+    const release = holdNextResponse(cluster.connection.service, 'metadata');
     flow.live.watch();
     flow.session.setActiveView('flow');
-    response.release();
-    holdNextResponse('metadata');
-    await clock.advance(0);
+    holdNextResponse(cluster.connection.service, 'metadata');
+    await release();
     assert.equal(findTopic(flow.last.graph, 'orders')?.messageCount, 10);
   });
 

@@ -56,6 +56,14 @@ describe('the scheduler of a shared cluster', () => {
     }
   });
 
+  it('counts the next poll as new although a round reads the demand twice', async () => {
+    await start({}, 5, 1);
+    await advanceSeconds(60);
+    const { demandReadCount } = live;
+    await live.updateDemand();
+    assert.ok(live.pollCount > demandReadCount);
+  });
+
   it('reads visible items and groups with members in every round, and no messages', async () => {
     await start({ topics: ['t900'], groups: ['g298'] });
     fake.states.set('g299', 'Stable');
