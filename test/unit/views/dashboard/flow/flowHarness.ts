@@ -1,5 +1,6 @@
 /** Runs a `FlowSession` on a `LiveCluster`, as the dashboard session does. */
 import assert from 'node:assert/strict';
+import { Emitter } from '../../../../../src/base/async/emitter.ts';
 import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';
 import type { ReadableCluster } from '../../../../../src/services/clusters/live/clusterSnapshot.ts';
 import { LiveCluster } from '../../../../../src/services/clusters/live/liveCluster.ts';
@@ -14,6 +15,7 @@ type Connection = SessionConnection & { readonly service: ReadableCluster };
 export class FlowHarness {
   readonly code = new FakeFlowCode();
   readonly posted: DashboardUpdate[] = [];
+  readonly connectionChanged = new Emitter();
   readonly live: LiveCluster;
   readonly findings = new LiveFindings();
   readonly session: FlowSession;
@@ -24,7 +26,8 @@ export class FlowHarness {
     const never = () => ({ dispose: () => undefined });
     const remote = isRemote ? connection?.service.profile : undefined;
     const clusters = { current: connection, remote, control: undefined };
-    this.live = new LiveCluster({ ...clusters, onDidChange: never, onDidChangeStatus: never });
+    const onDidChange = this.connectionChanged.event;
+    this.live = new LiveCluster({ ...clusters, onDidChange, onDidChangeStatus: never });
     const post = (message: DashboardUpdate) => void this.posted.push(message);
     const frame = {
       post,

@@ -110,6 +110,24 @@ describe('FlowSession', () => {
     assert.equal(findTopic(flow.last.graph, 'orders')?.messageCount, 10);
   });
 
+  it('posts no graph until the publishers have been read', async () => {
+    const release = holdNextResponse(cluster.connection.service, 'eddy');
+    flow.session.setActiveView('flow');
+    await flow.live.refresh();
+    assert.equal(flow.updates.length, 0);
+    await release();
+    assert.equal(flow.updates.length, 1);
+  });
+
+  it('posts no graph without the cluster while it reads a new connection', async () => {
+    await flow.open();
+    flow.posted.length = 0;
+    flow.connectionChanged.fire();
+    flow.session.reconnect();
+    await flow.tick();
+    assert.deepEqual([flow.updates.length, flow.getNode('orders').state], [1, 'exists']);
+  });
+
   it('shows the findings, and polls those of another Kafka only while the view is visible', async () => {
     const texts = { label: 'blocked', message: 'A transaction is open.', fix: 'End it.' };
     const finding = {
