@@ -40,6 +40,13 @@ describe('the used scene', () => {
     return sumOffsets(await admin.fetchTopicOffsets(topic)) - (await readCommitted(groupId, topic));
   }
 
+  /** Reads one topic at a time, because concurrent calls of a KafkaJS admin overwrite each other's metadata. */
+  async function readLags(groupId: string): Promise<number[]> {
+    const lags: number[] = [];
+    for (const topic of topics) lags.push(await readLag(groupId, topic));
+    return lags;
+  }
+
   async function readRanges(topic: string): Promise<number[][]> {
     return (await admin.fetchTopicOffsets(topic)).map(({ low, high }) => [Number(low), Number(high)]);
   }
@@ -57,13 +64,13 @@ describe('the used scene', () => {
   it('has a group with one consumer for three topics', async () => {
     const groupId = used.singleConsumerGroup;
     assert.deepEqual(await readMembers(groupId), [topics]);
-    assert.deepEqual(await Promise.all(topics.map((topic) => readLag(groupId, topic))), [0, 0, 937]);
+    assert.deepEqual(await readLags(groupId), [0, 0, 937]);
   });
 
   it('has a group with one consumer for each topic', async () => {
     const groupId = used.consumerPerTopicGroup;
     assert.deepEqual(await readMembers(groupId), [[used.accounts], [used.refunds], [used.shipments]]);
-    assert.deepEqual(await Promise.all(topics.map((topic) => readLag(groupId, topic))), [0, 12, 937]);
+    assert.deepEqual(await readLags(groupId), [0, 12, 937]);
   });
 
   it('has 70 stopped groups with a lag, of which 60 are temporary', async () => {
