@@ -71,7 +71,7 @@ export class LiveCluster {
   #source: PollSource | undefined;
   #topicDetails = new TopicDetailsCache();
   #demand = mergeDemands([]);
-  /** Each successful poll reads the demand at least once. */
+  /** Each poll that stores `#details` reads the demand at least once. */
   #demandReadCount = 0;
   /** The value of `#demandReadCount` that belongs to `#details`. */
   #pollCount = 0;

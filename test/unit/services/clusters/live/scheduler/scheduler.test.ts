@@ -56,7 +56,7 @@ describe('the scheduler of a shared cluster', () => {
     }
   });
 
-  it('counts the next poll as new although a round reads the demand twice', async () => {
+  it('counts the next poll as new after rounds that read the demand twice', async () => {
     await start({}, 5, 1);
     await advanceSeconds(60);
     const { demandReadCount } = live;
